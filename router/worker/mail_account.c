@@ -55,8 +55,10 @@ static enum task_end send_invitation (struct run *run, const struct maitred_task
     about.to_group = found && issued->group[0] != '\0';
     if (about.to_group)
         maitre_id_format (&task->about, invitation);
-    snprintf (link, sizeof link, "%s/account/join#%s/%s%s%s", run->worker->options.site, id, code,
-        about.to_group ? "/" : "", invitation);
+    char *email = found ? curl_easy_escape (run->curl, issued->email, 0) : NULL;
+    snprintf (link, sizeof link, "%s/account/join#%s/%s/%s/%s", run->worker->options.site, id, code, invitation,
+        email != NULL ? email : "");
+    curl_free (email);
     enum task_end end = found ? mail_deliver (run, issued->email, false, &about) : fail (run, about.news);
     free (about.provider);
     free (issued);

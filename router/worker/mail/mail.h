@@ -215,6 +215,8 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event);
 
 /* False if the reservation has changed since, so that a later mail says what is true. */
 bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation);
+/* Whether the item is a table whose name, such as "Table for 4", would misstate the size of the party. */
+bool mail_hides_table_name (const struct mail_about *about, size_t i);
 
 /* What its customer is told of a version of an order: nothing of what they did themselves, or of what a later mail says. */
 enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version);

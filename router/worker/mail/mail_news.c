@@ -130,6 +130,17 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
     }
 }
 
+bool mail_hides_table_name (const struct mail_about *about, size_t i)
+{
+    const struct maitred_reserve_item *item = &about->reservation->items[i];
+    const struct maitred_offer *offer = about->offers[i]->offer;
+    unsigned seats = offer->people * (item->quantity > 0 ? item->quantity : 1);
+    if (offer->kind != MAITRED_OFFER_KIND_TABLE || seats == 0 || item->people == 0)
+        return false;
+    return item->people > seats || (item->people < offer->people && !mail_is_notification (about->news) &&
+                                       strpbrk (offer->name, "0123456789") != NULL);
+}
+
 /* ---- orders */
 
 bool mail_order_is_delivered (const struct maitred_order *order)

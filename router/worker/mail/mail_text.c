@@ -194,10 +194,8 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     unsigned count = item->count > 0 ? item->count : 1, quantity = item->quantity > 0 ? item->quantity : 1;
     const struct maitred_provider *provider = mail_item_provider (about, i);
     bool is_named = mail_shows_several_providers (about);
-    bool is_joined =
-        offer->kind == MAITRED_OFFER_KIND_TABLE && offer->people > 0 && item->people > offer->people * quantity;
     put (text, "  %s%s%s", is_named ? provider->name : "", is_named ? ": " : "",
-        is_joined ? word (text, MAIL_WORD_TABLE) : item_name (about, i));
+        mail_hides_table_name (about, i) ? word (text, MAIL_WORD_TABLE) : item_name (about, i));
     put_units (text, about, i);
     if (quantity > 1)
         put (text, " x %u", quantity);
@@ -242,7 +240,8 @@ static void put_money (struct text *text, const struct mail_about *about)
     const char *currency = reservation->currency;
     bool stands = reservation->state == MAITRE_CONFIRMED;
     bool cancelled = reservation->state == MAITRE_CANCELLED_RESERVATION;
-    put_amount (text, cancelled ? MAIL_WORD_CANCELLED_PRICE : MAIL_WORD_TOTAL, reservation->total_minor, currency);
+    if (reservation->total_minor > 0)
+        put_amount (text, cancelled ? MAIL_WORD_CANCELLED_PRICE : MAIL_WORD_TOTAL, reservation->total_minor, currency);
     if (reservation->fee_minor > 0)
         put_amount (text, MAIL_WORD_FEE, reservation->fee_minor, currency);
     if (cancelled && about->amount_minor > 0)

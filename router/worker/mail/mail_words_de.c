@@ -137,7 +137,10 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_VIEW_LINK] = "Hier ansehen:",
     [MAIL_WORD_RESET] = "Passwort zurücksetzen",
     [MAIL_WORD_CONFIRM] = "Bestätigen Sie Ihre E-Mail-Adresse",
-    [MAIL_WORD_CONFIRM_TEXT] = "Wenn das Ihr Konto ist, öffnen Sie den Link binnen eines Tages:",
+    [MAIL_WORD_CONFIRM_TEXT] =
+        ("Wenn Sie sich schon mit dieser Adresse anmelden, bleiben Sie bei jenem Konto: Der Link führt auch "
+         "zur Anmeldung, wo Sie das Passwort zurücksetzen können.\r\n\r\n"
+         "Um das oben genannte Konto zu bestätigen, öffnen Sie den Link binnen eines Tages:"),
     [MAIL_WORD_INVITATION] = "Einladung ins Team",
     [MAIL_WORD_INVITATION_TEXT] = "Sie sind zur Mitarbeit eingeladen. Der Link gilt einmal und eine Woche:",
     [MAIL_WORD_MEMBERSHIP] = "Ihre Mitgliedschaft",

@@ -128,7 +128,10 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_VIEW_LINK] = "View it here:",
     [MAIL_WORD_RESET] = "Reset your password",
     [MAIL_WORD_CONFIRM] = "Confirm your e-mail address",
-    [MAIL_WORD_CONFIRM_TEXT] = "If this is your account, open the link within a day:",
+    [MAIL_WORD_CONFIRM_TEXT] =
+        ("If you already log in with this address, keep that account: the link also leads to its login, "
+         "where you can reset its password.\r\n\r\n"
+         "To confirm the account named above, open the link within a day:"),
     [MAIL_WORD_INVITATION] = "Join the team",
     [MAIL_WORD_INVITATION_TEXT] = "You are invited to work here. The link works once, within a week:",
     [MAIL_WORD_MEMBERSHIP] = "Your membership",

@@ -134,7 +134,9 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_VIEW_LINK] = "Ver aquí:",
     [MAIL_WORD_RESET] = "Restablezca su contraseña",
     [MAIL_WORD_CONFIRM] = "Confirme su dirección de correo",
-    [MAIL_WORD_CONFIRM_TEXT] = "Si esta es su cuenta, abra el enlace en un plazo de un día:",
+    [MAIL_WORD_CONFIRM_TEXT] = ("Si ya inicia sesión con esta dirección, conserve esa cuenta: el enlace también lleva "
+                                "al inicio de sesión, donde puede restablecer la contraseña.\r\n\r\n"
+                                "Para confirmar la cuenta indicada arriba, abra el enlace en un plazo de un día:"),
     [MAIL_WORD_INVITATION] = "Únase al equipo",
     [MAIL_WORD_INVITATION_TEXT] = "Esta es su invitación. El enlace es válido una vez, durante una semana:",
     [MAIL_WORD_MEMBERSHIP] = "Su alta como socio",

@@ -134,7 +134,10 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_VIEW_LINK] = "Voir ici :",
     [MAIL_WORD_RESET] = "Réinitialisez votre mot de passe",
     [MAIL_WORD_CONFIRM] = "Confirmez votre adresse e-mail",
-    [MAIL_WORD_CONFIRM_TEXT] = "Si ce compte est le vôtre, ouvrez le lien sous 24 heures :",
+    [MAIL_WORD_CONFIRM_TEXT] =
+        ("Si vous vous connectez déjà avec cette adresse, gardez votre compte : le lien mène aussi "
+         "à la connexion, où vous pouvez réinitialiser le mot de passe.\r\n\r\n"
+         "Pour confirmer le compte ci-dessus, ouvrez le lien sous 24 heures :"),
     [MAIL_WORD_INVITATION] = "Rejoignez l’équipe",
     [MAIL_WORD_INVITATION_TEXT] = "Voici votre invitation. Le lien est valable une fois, pendant une semaine :",
     [MAIL_WORD_MEMBERSHIP] = "Votre adhésion",

@@ -116,6 +116,47 @@ task ("N3: register, confirm on another device, log in and reset the password by
   assert.match (await byEmail (email, other), /^zoe/);
 }));
 
+task ("N3: whoever registers an address again is led to their account, and a changed address gets its link", () => withMail (async mailTo => {
+  const user = await account (), email = newAddress (), first = await visit ("/account", { user });
+  await enter (first, { "E-mail": email });
+  await press (first, "Save my details");
+  await first.goto ((await mailTo (email, "Confirm")).links[0]);
+  await press (first, "Confirm my address");
+  await see (first, `${email} is confirmed.`);
+  const again = email.replace ("ann", "Ann"), page = await visit ("/register", { viewport: phone });
+  await see (page, "If it already belongs to an account");
+  await register (page, "Ann Daly", again);
+  const { text, links: [link] } = await mailTo (again, "Confirm");
+  assert.match (text, /If you already log in with this address/);
+  await page.goto (link);
+  for (const [name, device] of Object.entries ({ same: page, other: await visit (link) })) {
+    await see (device, "Then keep that account.");
+    await checkPage (device, `accounts-again-${name}`);
+    await press (device, "Log in to my existing account");
+    await device.waitForURL ("/login");
+    await logIn (device, email);
+    await device.waitForURL ("/");
+    assert.equal ((await (await device.request.get ("/v1/session")).json ()).login, user.login);
+  }
+}));
+
+task ("N3: a staff invitation explains itself and brings its address", () => withMail (async mailTo => {
+  const email = `desk+${newAddress ()}`, owner = await (await hotel ()).settings ("/staff");
+  await enter (owner, { "E-mail or login": email });
+  await press (owner, "Send the invitation");
+  const page = await visit ((await mailTo (email, "Join the team")).links[0], { viewport: phone });
+  await see (page, "You are invited.");
+  assert.equal (await page.getByLabel ("E-mail or login").inputValue (), email);
+  await follow (page, "Create an account");
+  await enter (page, { Name: "Mia Rossi", Password: password });
+  await checkPage (page, "accounts-invited");
+  await press (page, "Create my account");
+  await see (page, `To log in with ${email}, also open the link`);
+  await checkPage (page, "accounts-join");
+  await press (page, "Accept the invitation");
+  await page.waitForURL ("**/staff/**");
+}));
+
 task ("N3: a club adds a member by address, and sees their name", () => withMail (async mailTo => {
   const { id, user } = await hotel (), email = newAddress (), owner = await visit (`/staff/${id}/members`, { user });
   const members = async () => (await api ("GET", `/v1/providers/${id}/groups`)).customers.map (one => one.groups);
@@ -157,10 +198,25 @@ task ("N3: a booking's link puts it into an account, until its address is correc
   const laptop = await visit ("/bookings", { user });
   await laptop.getByRole ("link", { name: /^Seaview/ }).click ();
   await see (laptop, "Your booking is confirmed");
+  const shared = await visit ("/login?back=/bookings");
+  await logIn (shared, user.login);
+  await shared.getByRole ("link", { name: /^Seaview/ }).click ();
+  await see (shared, "Remove from my account");
+  assert.doesNotMatch (await shared.evaluate (() => JSON.stringify ([location.href, sessionStorage, localStorage, [...document.links].map (String)])), /key[=:]/);
+  const tab = await shared.context ().newPage ();
+  await tab.goto (shared.url ());
+  await see (tab, "Remove from my account");
+  await press (shared, "Log out");
+  await shared.waitForURL ("/");
+  await shared.goBack ();
+  await see (shared, "We cannot show this page");
+  await tab.evaluate (() => dispatchEvent (new Event ("focus"))); // headless tabs never lose it
+  await see (tab, "We cannot show this page");
   assert.deepEqual ((await api ("GET", "/v1/me/data", undefined, user.token)).rows[0].account.saved_bookings, [id]);
   await ask ("reserve.Update", { reservation: id, contact: { email: newAddress () } });
   await laptop.goto ("/bookings");
   await see (laptop, "You have no upcoming bookings.");
+  await see (laptop, "Booked without an account?");
   assert.equal ((await post (path, { booking: id, key: token }, user.token)).reason, "NO_RESERVATION");
 });
 
@@ -186,8 +242,11 @@ task ("N5: on a new installation, an application is approved with one click", as
   await enter (page, { "Name of the business": name, "Note for the operator": "Six rooms by the quay" });
   await press (page, "Ask for approval");
   await see (page, "Waiting for approval");
+  await page.goto ("/business");
+  await see (page, "Waiting for approval");
   const operator = await visit ("/admin/businesses", { user: await account ("operator") });
   await see (operator, "Bo Chen");
+  await see (operator, "Administration (1)");
   await checkPage (operator, "accounts-applications");
   await press (operator, `Approve ${name}`);
   await press (page, "Create my business");

@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 import { call } from "../gateway/door.mjs";
 import { until } from "../worker/rig.mjs";
 import { mailServer } from "../worker/smtp.mjs";
-import { account, api, checkPage, cluster, password, phone, task, unique, visit } from "./browser.mjs";
-import { follow, hotel, press, section, see, stay, withWorker } from "./owner_helpers.mjs";
+import { account, api, checkPage, cluster, day, password, phone, task, unique, visit } from "./browser.mjs";
+import { enter, follow, hotel, press, section, see, stay, withWorker } from "./owner_helpers.mjs";
 import { dish, member, order, restaurant, tables } from "./restaurant.mjs";
 
 const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
@@ -104,6 +104,37 @@ task ("N2: an owner writes first, and the guest answers from the mail's link wit
   await see (desk.getByRole ("log"), "At six.Ann Daly,");
   const { id } = await api ("POST", `/v1/reservations/${other.id}/conversation`, {}, key);
   assert.equal ((await call ("GET", `/v1/conversations/${id}/messages`, { token })).code, 401);
+}));
+
+task ("N2: a guest reaches a restaurant, books for two, and sees that it has written", () => withMail (async mails => {
+  const house = await restaurant ({ email: "olive@example.com" }), user = await account (), email = `${user.login}@example.com`;
+  await tables (house, 4, ["1"]);
+  const stranger = await visit (house.path);
+  assert.equal (await stranger.getByRole ("link", { name: "olive@example.com" }).getAttribute ("href"), "mailto:olive@example.com");
+  await checkPage (stranger, "notice-contact");
+  await follow (stranger, "Send a message");
+  await see (stranger, "To send a message and read the answer");
+  const page = await visit (`${house.path}/table?day=${day (3)}&people=2`, { user });
+  await enter (page, { Name: "Ann Daly", "E-mail": email, Telephone: "01632 960001" });
+  await press (page, "Book this table");
+  await page.getByRole ("heading", { name: "Table for 2", exact: true }).waitFor ();
+  await checkPage (page, "notice-table");
+  assert.doesNotMatch (await page.getByRole ("main").innerText (), /Table for 4/);
+  const { text } = await until (() => mails (email, "your booking")[0], "the confirmation");
+  assert.match (text, /Table, .*\s+Guests: 2/);
+  assert.doesNotMatch (text, /Total/);
+  const desk = await visit (house.staff + new URL (page.url ()).pathname, { user: await member (house, "owner") });
+  await page.goto (`${house.path}/table?day=${day (4)}&people=2`);
+  await until (async () => await page.getByLabel ("Telephone").inputValue () === "01632 960001", "the number");
+  await say (desk, "Inside or outside?");
+  await until (async () => (await api ("GET", "/v1/conversations", undefined, user.token)).conversations.length, "the message");
+  await page.reload ();
+  await follow (page, "Messages (1)");
+  await page.getByRole ("link", { name: /Olive Tree/ }).click ();
+  await page.getByRole ("banner").getByRole ("link", { name: "Messages", exact: true }).waitFor ();
+  await desk.goto (`${house.staff}/settings/hours`);
+  await see (desk, "Existing bookings stay, even outside new hours.");
+  await checkPage (desk, "notice-hours");
 }));
 
 task ("N9: each role lands on its own page, and counts only its own work", async () => {

@@ -13,14 +13,14 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { CloseAccount } from "./close";
 import { checkPassword, claimAliases, logInAgain, NewPasswordField, useOtp } from "./credentials";
-import { EmailStatus } from "./email-status";
+import { confirmAddress, EmailStatus } from "./email-status";
 import { Factor } from "./factor";
 import { FirstPassword, Identity } from "./identity";
 import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
 
-function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileReply"] }) {
+function Profile({ stored: { login, profile, confirmed_email } }: { stored: Schemas["GetProfileReply"] }) {
   const { draft, bind } = useDraft({
     language: language() as string,
     ...profile,
@@ -30,17 +30,17 @@ function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileRe
     const addresses = draft.addresses.split("\n").flatMap(line => line.trim() || []);
     if (addresses.length > ADDRESSES_MAX)
       throw new InputError(t("You can save at most {limit} addresses.", { limit: ADDRESSES_MAX }));
+    const { mail, aliases } = await readLoginOptions();
     await write(
       "put",
       "/v1/users/{login}/profile",
       { login },
-      {
-        profile: { ...draft, name: draft.name || undefined, addresses },
-        show_name: (await readLoginOptions()).aliases || undefined,
-      },
+      { profile: { ...draft, name: draft.name || undefined, addresses }, show_name: aliases || undefined },
     );
     forgetName(login);
     toast(t("Your details are saved."));
+    if (mail && isNewAddress && draft.email && draft.email !== confirmed_email)
+      await confirmAddress(login, draft.email);
   };
   const isNewAddress = (draft.email ?? "") !== (profile.email ?? "");
   return (

@@ -4,6 +4,7 @@ import type { Schemas } from "@/api/types";
 import { sentences, t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { toast } from "@/ui/toast";
+import { ToExistingAccount } from "./purpose";
 
 export async function confirmAddress(login: string, email: string) {
   await write("post", "/v1/users/{login}/confirmation", { login });
@@ -30,13 +31,16 @@ export function EmailStatus({
   const how = !no_password && t("You log in as {login}.", { login: logsIn ? confirmed_email : login });
   if (email && email === confirmed_email)
     return (
-      <p class={`notice ${logsIn === false ? "warning" : "success"} user-text`}>
-        {sentences(
-          t("{email} is confirmed.", { email }),
-          logsIn === false && t("It already logs in to another account."),
-          !logsIn && how,
-        )}
-      </p>
+      <div class={`notice ${logsIn === false ? "warning" : "success"} row between`}>
+        <span class="user-text">
+          {sentences(
+            t("{email} is confirmed.", { email }),
+            logsIn === false && t("It already logs in to another account."),
+            !logsIn && how,
+          )}
+        </span>
+        {logsIn === false && <ToExistingAccount email={email} />}
+      </div>
     );
   if (!email || !mail) return how ? <p class="muted user-text">{how}</p> : null;
   return (

@@ -10,11 +10,12 @@ import { Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { claimAliases, LoginField, PasswordField, useBack, useOtp } from "./credentials";
 import { IdentityLogin } from "./identity";
+import { ExistingAccountHint, invitedAddress, Purpose } from "./purpose";
 
 export default function Login() {
   const session = useSession();
   const { back, withBack } = useBack();
-  const [{ login = "" }] = useQueryString();
+  const [{ login = invitedAddress(back) }] = useQueryString();
   const options = useLoginOptions().data;
   const { draft, bind } = useDraft({ login, password: "" });
   const { otp, field, watch } = useOtp();
@@ -34,6 +35,7 @@ export default function Login() {
   };
   return (
     <Page title={t("Log in")} class="narrow">
+      <Purpose back={back} />
       <Form
         onSubmit={logIn}
         submit={t("Log in")}
@@ -44,6 +46,7 @@ export default function Login() {
         <PasswordField {...bind("password")} />
         {field}
       </Form>
+      {back === "/account/confirm" && <ExistingAccountHint />}
       <IdentityLogin back={back} />
       <p>
         {t("New here?")} <a href={withBack("/register")}>{t("Create an account")}</a>

@@ -1,6 +1,7 @@
-// The links /account/confirm#LOGIN/CODE and /account/join#PROVIDER/CODE[/GROUP_INVITATION]. The tab keeps them through a login.
+// The links /account/confirm#LOGIN/CODE and /account/join#PROVIDER/CODE/[GROUP_INVITATION]/ADDRESS.
+// The tab keeps them through a login.
 import { useState } from "preact/hooks";
-import { isRefusal, write } from "@/api/client";
+import { isRefusal, read, write } from "@/api/client";
 import { useNames } from "@/api/names";
 import { businessUrl, readProvider, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -13,6 +14,7 @@ import { Form } from "@/ui/action";
 import { Loaded, NotFound, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { ExistingAccountHint, linkParts } from "./purpose";
 
 interface Props {
   login: string;
@@ -33,6 +35,7 @@ function Confirm({ login, code }: Props) {
   return (
     <Page title={t("Confirm your e-mail address")} subtitle={nameOf(login)} class="narrow">
       <Form onSubmit={save} submit={t("Confirm my address")} />
+      <ExistingAccountHint />
     </Page>
   );
 }
@@ -41,6 +44,7 @@ function Join({ id, login, code, group_invitation }: Props & { id: string; group
   const navigate = useNavigate();
   const nameOf = useNames();
   const query = useQuery(() => readProvider(id), [id]);
+  const own = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]).data;
   const join = async () => {
     await write("post", "/v1/providers/{id}/invitations/accept", { id }, { login, code, group_invitation });
     if (group_invitation) toast(t("You are now a member."));
@@ -55,6 +59,14 @@ function Join({ id, login, code, group_invitation }: Props & { id: string; group
           class="narrow"
         >
           <Form onSubmit={join} submit={t("Accept the invitation")} />
+          {own?.profile.email && !own.confirmed_email && (
+            <p class="notice info user-text">
+              {t(
+                "To log in with {email}, also open the link in the mail that asks you to confirm it. Until then, log in as {login}.",
+                { email: own.profile.email, login },
+              )}
+            </p>
+          )}
         </Page>
       )}
     </Loaded>
@@ -65,11 +77,11 @@ export default function MailLink() {
   const { login } = useSession();
   const [path] = useState(location.pathname);
   if (location.hash) storage.set(path, location.hash.slice(1));
-  const [subject, code, invitation] = storage.get(path)?.split("/") ?? [];
+  const [subject, code, invitation] = linkParts(path);
   if (!subject || !code) return <NotFound />;
   const joins = path.endsWith("/join");
   // An address does not log in before it is confirmed, so the link brings the login.
-  const owner = joins ? undefined : (new URLSearchParams(`login=${subject}`).get("login") ?? undefined);
+  const owner = joins ? undefined : subject;
   if (!login) return <Redirect to={withQuery("/login", { back: path, login: owner })} />;
   return joins ? (
     <Join id={subject} login={login} code={code} group_invitation={invitation} />

@@ -11,6 +11,7 @@ import { InputError } from "@/ui/refusals";
 import { checkPassword, LoginField, NewPasswordField, useBack } from "./credentials";
 import { confirmAddress } from "./email-status";
 import { IdentityLogin } from "./identity";
+import { invitedAddress, Purpose } from "./purpose";
 
 /** The login is not the address, which identifies nobody until it is confirmed. It is like "ann.daly.482113". */
 async function registerByName(display_name: string, password: string): Promise<string> {
@@ -32,7 +33,13 @@ async function registerByName(display_name: string, password: string): Promise<s
 /** Without mail no address can be confirmed, so the user chooses a login. */
 function RegisterForm({ byMail }: { byMail: boolean }) {
   const session = useSession();
-  const { draft, bind } = useDraft({ name: "", email: "", login: undefined as string | undefined, password: "" });
+  const { back } = useBack();
+  const { draft, bind } = useDraft({
+    name: "",
+    email: invitedAddress(back),
+    login: undefined as string | undefined,
+    password: "",
+  });
   const { name, email, password, login: chosen = email } = draft;
   const registered = useRef(""); // if a later step fails, pressing again continues with this account
   const register = async () => {
@@ -52,7 +59,13 @@ function RegisterForm({ byMail }: { byMail: boolean }) {
       <TextField label={t("Name")} required maxLength={120} autocomplete="name" {...bind("name")} />
       <TextField
         label={t("E-mail")}
-        hint={byMail ? t("You will log in with it, once you have opened the link that we send there.") : undefined}
+        hint={
+          byMail
+            ? t(
+                "Once you have opened the link that we send there, it logs you in. If it already belongs to an account, it stays with that one, so log in instead.",
+              )
+            : undefined
+        }
         type="email"
         required
         maxLength={254}
@@ -72,6 +85,7 @@ export default function Register() {
   if (session.login) return <Redirect to={back} />;
   return (
     <Page title={t("Create an account")} class="narrow">
+      <Purpose back={back} />
       <Loaded query={options}>{({ mail, aliases }) => <RegisterForm byMail={mail && aliases} />}</Loaded>
       <IdentityLogin back={back} />
       <p>

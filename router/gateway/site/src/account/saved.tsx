@@ -1,13 +1,15 @@
 // Bookings and orders that were made without an account, and that their link has put into one.
-import { useEffect } from "preact/hooks";
+import { Fragment, type ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import { isRefusal, read, write } from "@/api/client";
-import { pageGuestKey } from "@/api/guest-key";
+import { accountKeys, linkGuestKey, pageGuestKey } from "@/api/guest-key";
 import { useQuery } from "@/api/query";
 import { loginUrl, useSession } from "@/api/session";
 import { isEmbedded } from "@/app/embedded";
 import { t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
 import { ActionButton, ErrorMessage, useAction } from "@/ui/action";
+import { Loading } from "@/ui/page";
 import { toast } from "@/ui/toast";
 
 const WANTED = "save-booking"; // kept through the login
@@ -31,7 +33,7 @@ export async function readSaved<Row>(
   const saved = (await listSaved(user)).filter(one => one.is_order === orders).reverse();
   const rows = saved.map(async ({ booking, token }) => {
     try {
-      return [{ ...(await load(booking, token)), guestKey: token }];
+      return [await load(booking, token)];
     } catch (error) {
       if (isRefusal(error, "TOKEN_REVOKED", "NO_RESERVATION", "NO_ORDER")) return [];
       throw error;
@@ -40,7 +42,28 @@ export async function readSaved<Row>(
   return (await Promise.all(rows)).flat();
 }
 
-/** For a page that was opened by its link. */
+/** Around the pages of a booking or order. If it was added to the user's account, they call with its key. */
+export function WithSavedKey({ id, children }: { id: string; children: ComponentChildren }) {
+  const { user, reload } = useSession();
+  const holder = linkGuestKey() ? undefined : user;
+  const { data, loading } = useQuery(() => listSaved(holder), [holder]);
+  const key = data?.find(one => one.booking === id)?.token;
+  if (key) accountKeys.set(id, key);
+  else if (loading) accountKeys.delete(id);
+  useLayoutEffect(() => {
+    // The user may have logged out in another tab, or while the browser kept this page for Back.
+    const check = () => void (accountKeys.has(id) && reload().catch(() => accountKeys.delete(id)));
+    const events = ["focus", "visibilitychange"];
+    for (const name of events) addEventListener(name, check);
+    return () => {
+      for (const name of events) removeEventListener(name, check);
+      accountKeys.delete(id);
+    };
+  }, [id]);
+  return holder && loading ? <Loading /> : <Fragment key={holder}>{children}</Fragment>;
+}
+
+/** For a page that calls with a guest's key. */
 export function SaveToAccount({ booking, isOrder }: { booking: string; isOrder?: boolean }) {
   const { user } = useSession();
   const key = pageGuestKey();

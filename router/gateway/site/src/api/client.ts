@@ -120,11 +120,12 @@ export async function readAll<P extends Path<"get">, Row>(
   path: P,
   params: Params<"get", P>,
   rowsOf: (page: Result<"get", P>) => Row[],
+  options: Options = {},
 ): Promise<Row[]> {
   const rows: Row[] = [];
   let token: string | undefined;
   do {
-    const page = await read(path, Object.assign({ page_size: 1000, page_token: token }, params));
+    const page = await read(path, Object.assign({ page_size: 1000, page_token: token }, params), options);
     rows.push(...rowsOf(page));
     token = (page as { page_token?: string }).page_token;
   } while (token);

@@ -8,20 +8,27 @@ export function newGuestKey(): string {
   return `guest.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
+const pageId = () => /^(?:\/embed\/[^/]+)?\/(?:bookings|orders|receipts)\/([0-9a-f]{32})/.exec(location.pathname)?.[1];
+
+/** By booking, the keys that the account has supplied. They must end with the login, so no address or storage gets them. */
+export const accountKeys = new Map<string, string>();
+
 /**
  * The key for the booking or order in the page's address. The tab remembers it, so that it also applies to the pages
  * below that address, and after the return from a payment page.
  */
-export function pageGuestKey(): string | undefined {
-  const id = /^(?:\/embed\/[^/]+)?\/(?:bookings|orders|receipts)\/([0-9a-f]{32})/.exec(location.pathname)?.[1];
+export function linkGuestKey(): string | undefined {
+  const id = pageId();
   if (!id) return undefined;
   const given = /^#key=([\w.-]+)$/.exec(location.hash)?.[1];
   if (given) storage.set(`key:${id}`, given);
   return given ?? storage.get(`key:${id}`);
 }
 
-/** `path` with the page's key, so that the link also works in another tab. */
-export function withGuestKey(path: string, key = pageGuestKey()): string {
+export const pageGuestKey = () => linkGuestKey() ?? accountKeys.get(pageId() ?? "");
+
+/** `path` with the key of the page's link, so that it also works in another tab. */
+export function withGuestKey(path: string, key = linkGuestKey()): string {
   return key ? `${path}#key=${key}` : path;
 }
 

@@ -1,6 +1,8 @@
 import { useLocation } from "preact-iso/router";
-import { write } from "@/api/client";
+import { read, readAll, write } from "@/api/client";
+import { accountKeys } from "@/api/guest-key";
 import { usePersonName } from "@/api/person-name";
+import { useQuery } from "@/api/query";
 import { hasRole, loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
@@ -10,11 +12,29 @@ import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
 import { useFoldedMenu } from "./folded-menu";
 
-export async function logOut() {
+export async function logOutTo(url: string) {
   if (!(await mayLeave())) return;
   await write("delete", "/v1/session", {});
   storage.clear();
-  location.assign("/"); // a new page keeps nothing of the user in memory
+  accountKeys.clear();
+  addEventListener("pageshow", () => location.reload()); // Back must not bring this page out of the browser's cache
+  location.assign(url); // a new page keeps nothing of the user in memory
+}
+
+export const logOut = () => logOutTo("/");
+
+const asUser = { guestKey: "" };
+
+async function countUnread() {
+  const talks = await readAll("/v1/conversations", {}, page => page.conversations, asUser);
+  return talks.filter(talk => talk.unread > 0).length;
+}
+
+const countApplications = async () => (await read("/v1/signup", {}, asUser)).pending;
+
+function Count({ load }: { load: () => Promise<number | undefined> }) {
+  const { data } = useQuery(load, [useSession().user], { refreshMs: 60_000 });
+  return data ? <>{` (${data})`}</> : null;
 }
 
 /** The staff pages have their own link to the inbox. */
@@ -22,18 +42,19 @@ export function UserLinks() {
   const session = useSession();
   const { path } = useLocation();
   const name = usePersonName(session.login ?? undefined, path.startsWith("/account"));
-  const link = (url: string, text: string) => (
+  const link = (url: string, text: string, count?: () => Promise<number | undefined>) => (
     <a href={url} aria-current={path === url ? "page" : undefined}>
       {text}
+      {count && <Count load={count} />}
     </a>
   );
   return (
     <>
       {link("/bookings", t("My bookings"))}
-      {!path.startsWith("/staff/") && link("/messages", t("Messages"))}
+      {!path.startsWith("/staff/") && link("/messages", t("Messages"), countUnread)}
       {link("/business", t("My business"))}
       {hasRole(session, "courier") && link("/courier", t("Deliveries"))}
-      {hasRole(session, "admin", "operator") && link("/admin", t("Administration"))}
+      {hasRole(session, "admin", "operator") && link("/admin", t("Administration"), countApplications)}
       {link("/account", name === session.login ? t("Account") : t("Account: {name}", { name }))}
       <ActionButton class="quiet small" onClick={logOut}>
         {t("Log out")}

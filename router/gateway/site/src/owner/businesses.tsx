@@ -1,7 +1,7 @@
 // The businesses that the user works for.
 import { read, recentWrites } from "@/api/client";
 import { staffUrl } from "@/api/provider";
-import { usePages } from "@/api/query";
+import { usePages, useQuery } from "@/api/query";
 import { Redirect } from "@/app/routing";
 import { t } from "@/lib/i18n";
 import { Page, PagedList, Photo } from "@/ui/page";
@@ -14,7 +14,9 @@ export default function Businesses() {
     const page = await read("/v1/providers", { ...filter, partial: true, page_token });
     return { ...page, rows: page.providers ?? [] };
   }, []);
+  const signup = useQuery(() => read("/v1/signup", {}), []);
   const [only, second] = pages.data ?? [];
+  if (pages.data && !only && !pages.incomplete && signup.data?.application) return <Redirect to="/setup" />;
   if (only && !second && !pages.more && !pages.incomplete) return <Redirect to={staffUrl(only)} />;
   return (
     <Page

@@ -1,8 +1,8 @@
 // One booking, from the hold to the receipt.
 import { useEffect, useState } from "preact/hooks";
-import { SaveToAccount } from "@/account/saved";
+import { SaveToAccount, WithSavedKey } from "@/account/saved";
 import { read, readFile } from "@/api/client";
-import { pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { linkGuestKey, pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
@@ -157,7 +157,7 @@ function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove:
         <SaveToAccount booking={id} />
         <CancelButton booking={booking} expanded={expanded} />
       </div>
-      {pageGuestKey() && (
+      {linkGuestKey() && (
         <small class="no-print">
           {t("Keep this link: anybody who has it can see and change the booking.")}{" "}
           <a href={withGuestKey(`/bookings/${id}`)} target="_blank">
@@ -176,7 +176,7 @@ function BookingPage({ id }: { id: string }) {
   const [deposit, setDeposit] = useState<Deposit | undefined>(undefined);
   const stage = query.data && stageOf(query.data);
   useEffect(() => {
-    const key = pageGuestKey();
+    const key = linkGuestKey();
     if (!key || !stage) return;
     history.replaceState(history.state, "", withGuestKey(location.pathname)); // a payment page returns without it
     if (stage !== "held") forgetCheckout(key);
@@ -253,8 +253,10 @@ function BookingPage({ id }: { id: string }) {
 
 export default function Booking({ id }: PageProps<"id">) {
   return (
-    <Live about={id}>
-      <BookingPage key={id} id={id} />
-    </Live>
+    <WithSavedKey id={id}>
+      <Live about={id}>
+        <BookingPage key={id} id={id} />
+      </Live>
+    </WithSavedKey>
   );
 }

@@ -2,7 +2,6 @@
 import type { ComponentChildren } from "preact";
 import { readSaved } from "@/account/saved";
 import { read, readAll, recentWrites } from "@/api/client";
-import { withGuestKey } from "@/api/guest-key";
 import { usePages, useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Params, Provider, Reservation, Result } from "@/api/types";
@@ -11,13 +10,13 @@ import { dayOf, formatTime, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Empty, Loaded, Page, PagedList, Photo } from "@/ui/page";
-import { countedName, dotted, providerOf, providersOf, whenText, type Expanded } from "../shared/items";
+import { countedName, dotted, itemName, providerOf, providersOf, whenText, type Expanded } from "../shared/items";
 import "../shared/shared.css";
 import "./bookings.css";
 import { OrderBadge, StageBadge, stageOf, type Stage } from "./stage";
 import { BookingTabs } from "./tabs";
 
-type Row = Reservation & { expanded?: Expanded; guestKey?: string };
+type Row = Reservation & { expanded?: Expanded };
 
 const OPEN_STAGES: Stage[] = ["held", "requested", "waiting", "checked_in", "confirmed"];
 
@@ -63,14 +62,14 @@ function Card(props: { url: string; providers: Provider[]; badge: ComponentChild
 const bookingCard = ({ expanded, ...booking }: Row) => (
   <Card
     key={booking.id}
-    url={withGuestKey(`/bookings/${booking.id}`, booking.guestKey)}
+    url={`/bookings/${booking.id}`}
     providers={providersOf(booking.items, expanded)}
     badge={<StageBadge stage={stageOf(booking)} />}
     total={booking.total_minor > 0 ? money(booking.total_minor, booking.currency) : ""}
     lines={booking.items.map(item => {
       const offer = expanded?.offers?.[item.offer];
       const when = offer?.bucket_kind !== "pool" && whenText(item, offer?.kind, providerOf(item, expanded)?.zone);
-      return dotted(countedName(offer?.name ?? t("No longer offered"), item.quantity), when);
+      return dotted(itemName(item, offer), when);
     })}
   />
 );
@@ -94,6 +93,11 @@ function Upcoming() {
         ) : (
           <Empty>
             <p>{t("You have no upcoming bookings.")}</p>
+            <p>
+              {t(
+                "Booked without an account? Open the link in your confirmation e-mail, and choose “Add to my account”.",
+              )}
+            </p>
             <a href="/">{t("Go to the search")}</a>
           </Empty>
         )
@@ -125,7 +129,7 @@ function Orders() {
       : await readSaved(user, true, (id, guestKey) =>
           read("/v1/orders/{id}", { id, expand: ["provider"] }, { guestKey }),
         );
-    const own = page.orders.map(order => ({ ...order, expanded: page.expanded, guestKey: undefined }));
+    const own = page.orders.map(order => ({ ...order, expanded: page.expanded }));
     const rows = [...saved, ...own].map(order => ({ order, provider: order.expanded?.providers?.[order.provider] }));
     return { rows, page_token: page.page_token };
   }, []);
@@ -135,7 +139,7 @@ function Orders() {
         rows.map(({ order, provider }) => (
           <Card
             key={order.id}
-            url={withGuestKey(`/orders/${order.id}`, order.guestKey)}
+            url={`/orders/${order.id}`}
             providers={provider ? [provider] : []}
             badge={<OrderBadge state={order.state} />}
             total={money(order.total_minor, order.currency)}

@@ -50,12 +50,17 @@ function Hours({ opening: { times = [], exceptions = [] }, zone }: { opening: Sc
 }
 
 export function About() {
-  const { id, address, telephone, opening, zone } = useProvider();
+  const { id, address, telephone, email, opening, zone } = useProvider();
   return (
     <div class="card stack">
       <h2>{t("Contact")}</h2>
       {address && <MapLink address={address} />}
       {telephone && <Telephone number={telephone} />}
+      {email && (
+        <a class="user-text" href={`mailto:${email.split("@").map(encodeURIComponent).join("@")}`}>
+          {email}
+        </a>
+      )}
       <a class="button no-print" href={`/messages/new?to=${id}`}>
         {t("Send a message")}
       </a>

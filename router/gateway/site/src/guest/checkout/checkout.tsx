@@ -86,6 +86,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     );
     navigate(bookingUrl(id, guestKey), true);
     basket.set([]);
+    form.keepTelephone?.();
     forgetVisitor();
   }
   const submit = (event: Event) => {

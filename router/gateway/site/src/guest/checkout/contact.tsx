@@ -1,5 +1,5 @@
 // Who is booking or ordering. What was typed lasts for this visit only; the profile fills in the rest.
-import { read } from "@/api/client";
+import { read, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
@@ -14,6 +14,8 @@ export interface ContactForm {
   change: (changes: Details) => void;
   /** For the request, with the page's language, in which the guest then gets their mails. */
   contact: Schemas["Contact"];
+  /** Call it after booking. Present if the user's profile has no telephone number yet. */
+  keepTelephone?: () => void;
 }
 
 /** Fills in the fields of the next checkout. */
@@ -24,14 +26,22 @@ export const prefillContact = ({ name, email, telephone }: Details = {}) =>
 export function useContact(): ContactForm {
   const { login } = useSession();
   const [typed, setTyped] = useStored<Details>("contact", {}, visitor);
-  const { data: profile } = useQuery(
-    async () => (login ? (await read("/v1/users/{login}/profile", { login })).profile : undefined),
+  const { data: stored } = useQuery(
+    async () => (login ? read("/v1/users/{login}/profile", { login }) : undefined),
     [login],
   );
+  const profile = stored?.profile;
   const details = { name: profile?.name, email: profile?.email, telephone: profile?.telephone, ...typed };
   const given = (text?: string) => text?.trim() || undefined;
+  const keepTelephone = () => {
+    const telephone = given(details.telephone);
+    const body = { profile: { ...profile, telephone }, version: stored?.version };
+    // The booking stands even if this fails.
+    if (login && telephone) write("put", "/v1/users/{login}/profile", { login }, body).catch(() => {});
+  };
   return {
     details,
+    keepTelephone: profile && !profile.telephone ? keepTelephone : undefined,
     change: changes => setTyped({ ...typed, ...changes }),
     contact: {
       name: given(details.name),
@@ -61,6 +71,7 @@ export function ContactFields({ form, needsTelephone }: { form: ContactForm; nee
       />
       <TextField
         label={t("Telephone")}
+        hint={form.keepTelephone && t("Your account keeps it for next time.")}
         type="tel"
         required={needsTelephone}
         autocomplete="tel"

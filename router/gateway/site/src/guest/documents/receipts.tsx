@@ -1,4 +1,5 @@
 // The receipts and invoices of one booking or order, one to a printed page.
+import { WithSavedKey } from "@/account/saved";
 import { isRefusal, read, readAll, readFile } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
@@ -26,7 +27,7 @@ async function readDocuments(whole: string) {
   return { receipts: receipts.flat(), invoices: html?.includes("<article") ? html : undefined };
 }
 
-export default function Receipts({ about }: PageProps<"about">) {
+function ReceiptList({ about }: PageProps<"about">) {
   const query = useQuery(() => readDocuments(about), [about]);
   if (isNotYours(query.error)) return <NoAccess />;
   const count = query.data ? query.data.receipts.length + (query.data.invoices ? 1 : 0) : 0;
@@ -45,5 +46,13 @@ export default function Receipts({ about }: PageProps<"about">) {
         )}
       </Loaded>
     </Page>
+  );
+}
+
+export default function Receipts({ about }: PageProps<"about">) {
+  return (
+    <WithSavedKey id={about}>
+      <ReceiptList about={about} />
+    </WithSavedKey>
   );
 }

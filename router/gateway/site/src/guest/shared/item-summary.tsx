@@ -1,7 +1,6 @@
 import type { Offer, Provider } from "@/api/types";
-import { t } from "@/lib/i18n";
 import { Photo } from "@/ui/page";
-import { countedName, dayHoursText, dotted, partyText, stayTimesText, unitText, whenText, type Item } from "./items";
+import { dayHoursText, dotted, itemName, partyText, stayTimesText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
 
 /** What, where, when and for whom, beside a picture. */
@@ -18,21 +17,11 @@ export function ItemSummary({
 }) {
   const photo = offer?.photos?.[0] ?? provider?.photos?.[0];
   const plan = offer?.rate_plans?.find(({ code }) => code === item.rate_plan);
-  const { people = 0, quantity = 1 } = item;
-  const isJoined = offer?.kind === "table" && people > (offer.people ?? Infinity) * quantity;
   return (
     <div class="guest-item">
       {photo && <Photo photo={photo} />}
       <div>
-        <h3>
-          {dotted(
-            isJoined
-              ? t("Table for {people}", { people })
-              : countedName(offer?.name ?? t("No longer offered"), item.quantity),
-            unit && unitText(unit, offer),
-            plan?.name,
-          )}
-        </h3>
+        <h3>{dotted(itemName(item, offer), unit && unitText(unit, offer), plan?.name)}</h3>
         {offer?.bucket_kind !== "pool" && (
           <p>{dotted(whenText(item, offer?.kind, provider?.zone), dayHoursText(offer))}</p>
         )}

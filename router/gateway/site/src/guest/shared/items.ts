@@ -140,3 +140,11 @@ export const countedName = (name: string, quantity = 1) => (quantity > 1 ? `${qu
 
 /** Joins the parts that are not empty. */
 export const dotted = (...parts: (string | false | undefined)[]) => parts.filter(Boolean).join(" · ");
+
+/** A table is named after the party if its own name, such as "Table for 4", would misstate the party's size. */
+export function itemName({ people = 0, quantity = 1 }: Item, offer?: Offer): string {
+  const { kind, name = t("No longer offered"), people: seats } = offer ?? {};
+  const misleads =
+    people && seats && (people > seats * quantity || (people < seats && quantity === 1 && /\d/.test(name)));
+  return kind === "table" && misleads ? t("Table for {people}", { people }) : countedName(name, quantity);
+}

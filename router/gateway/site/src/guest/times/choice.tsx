@@ -55,7 +55,10 @@ function Repeat({ item, unit }: { item: Item; unit: string | undefined }) {
       wanted={{ item, unit }}
       details={{ contact: form.contact }}
       zone={zone}
-      onBooked={id => navigate(bookingUrl(id))}
+      onBooked={id => {
+        form.keepTelephone?.();
+        navigate(bookingUrl(id));
+      }}
     >
       <ContactFields form={form} />
     </NewSeries>

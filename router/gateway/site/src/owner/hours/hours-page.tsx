@@ -121,6 +121,7 @@ export default function HoursPage() {
         onSave={save}
       >
         <WeeklyHours {...bind("periods")} />
+        <p class="muted">{t("Existing bookings stay, even outside new hours. Move or cancel them yourself.")}</p>
         <Advanced about={kind === "restaurant" ? t("last orders") : t("last start")}>
           <div class="owner-fields">
             <NumberField

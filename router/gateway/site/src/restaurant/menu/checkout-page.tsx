@@ -55,7 +55,10 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
           {...{ request, quote, guestKey }}
           currency={quote.data?.currency ?? menu.dishes[0]?.currency}
           who={{ contact: contact.contact }}
-          onPlaced={({ id }) => navigate(withGuestKey(`/orders/${id}`, guestKey), true)}
+          onPlaced={({ id }) => {
+            contact.keepTelephone?.();
+            navigate(withGuestKey(`/orders/${id}`, guestKey), true);
+          }}
         >
           <ContactFields form={contact} needsTelephone={request.handover === "delivery" || !login} />
         </OrderForm>

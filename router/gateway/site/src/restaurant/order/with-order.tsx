@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
+import { WithSavedKey } from "@/account/saved";
 import { isRefusal, read } from "@/api/client";
-import { pageGuestKey } from "@/api/guest-key";
+import { linkGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import { loginUrl, useSession } from "@/api/session";
@@ -29,10 +30,12 @@ function Loader({ id, children }: Props) {
 /** A guest's order and its restaurant, kept up to date. */
 export function WithOrder(props: Props) {
   const { login } = useSession();
-  if (!login && !pageGuestKey()) return <Redirect to={loginUrl()} />;
+  if (!login && !linkGuestKey()) return <Redirect to={loginUrl()} />;
   return (
-    <Live about={props.id}>
-      <Loader {...props} />
-    </Live>
+    <WithSavedKey id={props.id}>
+      <Live about={props.id}>
+        <Loader {...props} />
+      </Live>
+    </WithSavedKey>
   );
 }

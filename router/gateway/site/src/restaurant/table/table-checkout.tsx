@@ -79,6 +79,7 @@ export function TableCheckout({ item, mode }: Props) {
       accepted_terms: await terms.accepted(),
     };
     const { id } = await write("post", "/v1/reservations", {}, { ...request, ...details }, { guestKey });
+    form.keepTelephone?.();
     forgetVisitor();
     navigate((isEmbedded ? businessUrl(provider) : "") + `/bookings/${id}` + (guestKey ? `#key=${guestKey}` : ""));
   };
