@@ -130,7 +130,7 @@ task ("N2: a guest reaches a restaurant, books for two, and sees that it has wri
   await until (async () => (await api ("GET", "/v1/conversations", undefined, user.token)).conversations.length, "the message");
   await page.reload ();
   await follow (page, "Messages (1)");
-  await page.getByRole ("link", { name: /Olive Tree/ }).click ();
+  await page.getByRole ("link", { name: /^Booking / }).click ();
   await page.getByRole ("banner").getByRole ("link", { name: "Messages", exact: true }).waitFor ();
   await desk.goto (`${house.staff}/settings/hours`);
   await see (desk, "Existing bookings stay, even outside new hours.");
