@@ -81,7 +81,7 @@ static void test_worker_mail__names_the_rate_plan_and_each_extra_once (void **st
         {.kind = MAITRED_RESERVE_LINE_KIND_EXTRA, .name = "Breakfast"},
         {.kind = MAITRED_RESERVE_LINE_KIND_EXTRA, .name = "City tax"}};
     const struct maitred_reservation reservation = {
-        .items = &item, .items_count = 1, .currency = "GBP", .lines = lines, .lines_count = 4};
+        .items = &item, .items_count = 1, .total_minor = 9000, .currency = "GBP", .lines = lines, .lines_count = 4};
     const struct mail_about about = {.news = MAIL_PLACE,
         .from = &sender,
         .to = "ann@example.com",
