@@ -154,7 +154,7 @@ static bool check_row (void *argument, struct bytes key, struct bytes value)
     /* Ids in queues that run out, in customers' wallets, and where a caller may name any id as a person. */
     static const uint8_t may_name[] = {TABLE_DELETED, TABLE_CONTACT_DUE, TABLE_NEWS, TABLE_WALLET_HOLD,
         TABLE_RESERVATION_REMOVED, TABLE_SESSION, TABLE_PLACE, TABLE_MEMBER, TABLE_TALKER, TABLE_PERSON_CONVERSATION,
-        TABLE_TASK, TABLE_TASK_DEAD, TABLE_SERIES};
+        TABLE_TASK, TABLE_TASK_DEAD, TABLE_SERIES, TABLE_SAVED_BOOKINGS};
     const struct remains *gone = argument;
     const struct codec_type *type = table_type (key.data[0]);
     if (memchr (may_name, key.data[0], sizeof may_name) != NULL)
