@@ -49,11 +49,11 @@ section() {
   matches 'held*checked_in*left' "$("$BIN/maitre" --complete reserve list --stage '')"
 }
 
-@test "a command hides the options that apply only to another, and still accepts them" {
+@test "a command sets apart the options that apply only to another, and still accepts them" {
   local group verb other option
   while read -r group verb other option; do
     same "$option" "$("$BIN/maitre" --complete "$group" "$other" "$option")"
-    same "" "$("$BIN/maitre" --complete "$group" "$verb" "$option")"
+    matches "*$option*" "$(section Accepted "$group" "$verb")"
   done <<'END'
 series cancel move --usual-terms
 series quote-cancel quote-move --rate-plan

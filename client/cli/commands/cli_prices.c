@@ -469,7 +469,7 @@ void cli_prices_give (json_t *choices, json_t *request)
     }
 }
 
-void cli_prices_help (const struct codec_type *type)
+void cli_prices_help (const struct codec_type *type, bool with_heading)
 {
     static const struct option_help items[] = {{"rate-plan"}, {"adults"}, {"children"},
         {"extras", "CODE or CODE:QUANTITY, such as breakfast,parking:2"}, {"tax-exempt"}, {"agreed-price"}, {0}};
@@ -478,7 +478,8 @@ void cli_prices_help (const struct codec_type *type)
     static const struct option_help numbers = {
         "numbers", "item numbers, such as 1,3", "For staff: which of the old items each new item continues."};
     if (has_items (type)) {
-        puts ("\nOptions for all the items (a move keeps what you leave out; \"\" removes it)");
+        if (with_heading)
+            puts ("\nOptions for all the items (a move keeps what you leave out; \"\" removes it)");
         option_help_list (stdout, &reserve_item_type, items);
     }
     if (type == &reserve_move_request_type)

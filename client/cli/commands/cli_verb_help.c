@@ -50,7 +50,7 @@ static const struct {
     {&catalog_list_request_type, "partial", "It is on by default, except with --json or --csv."},
 };
 
-/* Commands that share a request accept all of its fields. Their help leaves out those that do not apply. */
+/* Commands that share a request accept all of its fields. Their help lists those that do not apply last. */
 static const struct {
     const char *group, *verbs, *fields;
 } hidden[] = {
@@ -181,10 +181,20 @@ static void print_fields (FILE *out, const struct verb *verb, const struct codec
     }
 }
 
+static const struct option_help guest = {"for", "a name", "The guest's name, by which you can find the booking later."};
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as the schema */
+static void print_hidden (FILE *out, const struct verb *verb, const struct codec_type *type, bool all)
+{
+    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++)
+        if (json_value_is_open (field))
+            print_hidden (out, verb, field->type, all || is_hidden (verb, field->name));
+        else if (is_option (verb, field) && (all || is_hidden (verb, field->name)))
+            print_field (out, verb, field);
+}
+
 static void print_usual (FILE *out, const struct verb *verb)
 {
-    static const struct option_help guest = {
-        "for", "a name", "The guest's name, by which you can find the booking later."};
     static const struct option_help password = {"password-stdin", NULL,
         "Read the password from standard input; for a change, the old and the new one on two lines."};
     static const struct option_help pages[] = {{"all", NULL, "Fetch all pages of the list, and not only the first."},
@@ -223,8 +233,14 @@ void cli_help_verb (const struct verb *verb)
     print_usual (text_begin (&pieces), verb);
     print_section ("Usual options", &pieces);
     if (!is_hidden (verb, "item"))
-        cli_prices_help (request_of (verb));
+        cli_prices_help (request_of (verb), true);
     print_fields (text_begin (&pieces), verb, request_of (verb), false);
     print_section ("Other options", &pieces);
+    print_hidden (text_begin (&pieces), verb, request_of (verb), false);
+    print_section ("Accepted, but meant only for related commands", &pieces);
+    if (is_hidden (verb, "contact"))
+        option_help_print (stdout, NULL, &guest);
+    if (is_hidden (verb, "item"))
+        cli_prices_help (request_of (verb), false);
     puts ("\nmaitre help explains lists, dates, terms and the options of every command.");
 }

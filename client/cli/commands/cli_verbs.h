@@ -49,7 +49,7 @@ int cli_shift (struct cli *cli);
 json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request);
 /* Gives those options to the request's items. */
 void cli_prices_give (json_t *choices, json_t *request);
-void cli_prices_help (const struct codec_type *type);
+void cli_prices_help (const struct codec_type *type, bool with_heading);
 
 /* ---- main.c */
 
