@@ -83,6 +83,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         .has_followed = true,
         .followed = news->version};
     if ((part.state != RESERVE_STATE_HELD && part.state != RESERVE_STATE_CONFIRMED) ||
+        part.prices_minor_count != part.items_count || (taken->has_stages && taken->stages_count != part.items_count) ||
         !ids_is_free (call, &part.reservation, ID_KIND_RESERVATION))
         return;
     struct counter_plan *plan = counter_plan_new (call, &part.customer);
