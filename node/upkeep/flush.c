@@ -362,6 +362,8 @@ static void evict (struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
     size_t used = upkeep->budget.used_bytes, max = upkeep->budget.max_bytes;
+    if (core->renewed)
+        return; /* the node is about to start again, and a changed key may have broken a table's order */
     uint32_t count = core->config.shards + 1;
     for (uint32_t shard = 0; shard < count && used > max; shard++) { /* photos go before anything that bookings read */
         if (core->replicas[shard] != NULL)
