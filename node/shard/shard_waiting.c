@@ -9,7 +9,7 @@
 #define LOOK_EVERY_MS 500
 #define TURN_LOOK_MS 10
 #define PATIENCE_MS 3000
-#define TRY_AGAIN_MS 30000 /* each try is written to several logs */
+#define TRY_AGAIN_MS 5000 /* each try is written to several logs */
 
 static void look_on (struct shard *self, struct shard_look *look)
 {
