@@ -21,6 +21,9 @@ import() {
     (.notes[] | "lines \(.lines | map (tostring) | join (",")): \(.text)"), .changes[].words] | join (" | ")'
 }
 
+# at_terminal WHAT OPTION...: prints what a person sees up to the first question, which gets no answer.
+at_terminal() { script -qec "maitre $1 import file.csv ${*:2}" /dev/null <<<'' | tr -s '\r\n ' ' '; }
+
 # hotel TYPE,ROOM...
 hotel() {
   business hotel
@@ -62,6 +65,8 @@ hotel() {
   matches 'wrote 3 |*EUR 2.50*' "$(import catalog --decimal point)"
   rows 'Name;Price' 'Roll;€2.500' 'Tart;€9.000' 'Caviar;€450'
   matches 'wrote 3 | lines 2,3: Check*' "$(import catalog --decimal point)"
+  rows 'Name;Price' 'Scone;€2.500' 'Flan;€9.000' 'Jeroboam;€1,200'
+  matches 'wrote 3 |*lines 2,3: Check*' "$(import catalog --decimal point)"
 }
 
 @test "ignored columns with the names of offers, with prices or with the business are pointed out" {
@@ -69,7 +74,8 @@ hotel() {
   rows Name,Price Duck,€9 Rice,€3
   import catalog
   rows Name,Till,Price Ente,Duck,9 Reis,Rice,3
-  matches 'wrote 0 |*"Till" has names of your offers*line 2*--column Till=name*' "$(import catalog)"
+  matches '*"Till" has names of your offers*line 2*Number:*' "$(at_terminal catalog)"
+  matches '*Note, line 2: The column "Till"*2 new*done*' "$(at_terminal catalog --yes)"
   rows Name,With,Price Merlot,Duck,6 Sake,Rice,5
   matches 'wrote 2 | lines 2: The column "With"*' "$(import catalog)"
   rows Name,Origin,Price 'Hot duck,Duck,9' 'Hot rice,Rice,3'
@@ -96,14 +102,16 @@ hotel() {
   matches 'wrote 1 |*2 nights' "$(import reserve --column Unid.=ignore)"
   rows Guest,Offer,Unid.,Wish,Arrival,Nights,Total "Cy,Loft,Top,Cabin,$(day 20),2,20000"
   matches 'wrote 1 | lines 2: Check these totals*count as unpaid*lines 2: The column "Wish"*' "$(import reserve)"
+  rows Guest,Offer,Wish,Arrival,Nights "Di,Cabin,South,$(day 30),2" "Ed,Cabin,,$(day 30),2"
+  matches 'wrote 2 | lines 2: The column "Wish"*' "$(import reserve)"
 }
 
 @test "small numbers are rooms only if they follow the room types" {
   hotel Twin,1 Twin,2 Suite,3 Suite,4
   rows Guest,Offer,Key,Cots,Arrival,Nights "Al,Twin,2,1,$(day 1),1" "Bo,Suite,4,1,$(day 2),1" "Cy,Twin,1,2,$(day 3),1" \
     "Di,Suite,3,2,$(day 4),1" "Ed,Twin,2,1,$(day 5),1"
-  matches 'wrote 0 |*--column Key=room*' "$(import reserve)"
-  matches 'wrote 5 |*' "$(import reserve --column Key=ignore)"
+  matches '*"Key" has names of your rooms*Number:*' "$(at_terminal reserve)"
+  matches 'wrote 5 | lines 2: The column "Key"*' "$(import reserve)"
 }
 
 @test "a reference that does not identify is asked about, but that of a group is not" {
@@ -111,8 +119,8 @@ hotel() {
   rows Reference,Guest,Arrival,Nights "Party,Al,$(day 40),2" "Party,Bo,$(day 40),3" "Party,Cy,$(day 41),1"
   matches 'wrote 3 |*' "$(import reserve)"
   rows Folio,Reference,Guest,Arrival,Nights "F71,direct,Di,$(day 1),2" "F85,direct,Ed,$(day 9),2"
-  matches 'wrote 0 |*"direct" in lines 2 and 3*--column Folio=reference*' "$(import reserve)"
-  matches 'wrote 2 |*' "$(import reserve --column Reference=reference)"
+  matches '*"direct" in lines 2 and 3*1 Folio*Number:*' "$(at_terminal reserve)"
+  matches 'wrote 2 | lines 3: Unrelated*' "$(import reserve)"
   matches 'wrote 0 | lines 3: Unrelated*' "$(import reserve)"
   echo "F90,direct,Flo,$(day 20),2" >>file.csv
   matches 'wrote 1 |*Flo*' "$(import reserve --column Folio=reference)"
@@ -126,6 +134,7 @@ hotel() {
   for week in {1..9}; do
     printf '%s\n' "Al,1,$(day $((7 * week))),3" "Bo,2,$(day $((7 * week + 1))),3" >>file.csv
   done
-  matches 'wrote 0 | Many stays overlap, as in lines 2 and 3*--column Site=offer*' "$(import reserve)"
+  matches '*Many stays overlap, as in lines 2 and 3*Number:*' "$(at_terminal reserve)"
+  matches '*Note, line 3: Many stays overlap*' "$(maitre reserve import file.csv 2>&1)"
   matches 'wrote 9 |*Bo*' "$(import reserve --column Site=offer --offer 1= --offer 2=Villa)"
 }

@@ -322,6 +322,7 @@ static int import (struct cli *cli, enum heading_table table)
         return CLI_OK;
     }
     int code = take_options (&session);
+    session.options.attended = is_at_terminal (&session) && !session.yes; /* a script may have a terminal too */
     if (code == CLI_OK)
         code = read_file (&session);
     if (code == CLI_OK)

@@ -40,6 +40,7 @@ struct import_options {
     const char *statuses[IMPORT_ANSWERS_MAX]; /* "VALUE IN THE FILE=MEANING" */
     size_t columns_count, offers_count, statuses_count;
     bool partial;     /* import the other rows although some have problems */
+    bool attended;    /* a person answers, so a mere doubt is a question and not a warning */
     bool names_flags; /* notes may name options of the command line */
     bool apply;
     const atomic_bool *stop; /* may be NULL; another thread sets it to end the import early */

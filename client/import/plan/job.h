@@ -113,8 +113,14 @@ bool report_refuse (struct job *job, enum import_outcome outcome, const char *me
 void report_add (struct job *job, const char *list, const struct sheet_row *row, const char *text);
 /* A note that stands before the ordinary ones. */
 void report_warn (struct job *job, const struct sheet_row *row, const char *text);
-/* Asks about a finished plan. If the file is imported already, the finding is only a warning, and it returns NULL. */
-json_t *report_doubt (struct job *job, const struct sheet_row *row, const char *finding, const char *question);
+enum doubt {
+    DOUBT_SLIGHT,  /* a warning */
+    DOUBT_SERIOUS, /* a question for a person, and a warning for a script, whose file may be right */
+    DOUBT_GRAVE,   /* the reading is very probably wrong: a question that also stops a script */
+};
+/* Asks about a finished plan, or warns and returns NULL. If the file is imported already, it only warns. */
+json_t *report_doubt (
+    struct job *job, enum doubt doubt, const struct sheet_row *row, const char *finding, const char *question);
 /* A problem that quotes the cell; `why` continues the sentence. Returns false. */
 bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why);
 /* Returns the question's choices, or NULL if it has been asked. */

@@ -19,28 +19,26 @@ static bool are_far_apart (double a, double b)
     return a > 0 && b > 0 && (a >= b * FAR_FROM_OFFER || b >= a * FAR_FROM_OFFER);
 }
 
-static const char *holds (struct job *job, size_t column, const char *what, const struct sheet_row *row)
-{
-    return pool_format (&job->pool, "The column \"%s\" has %s, such as \"%s\" in line %u.", job->columns[column].title,
-        what, report_clip (job, cell_at (row, column)), (unsigned) row->line);
-}
-
-/* Offers `meaning` in place of the present one. With weak evidence it is only a note. */
-static void doubt_column (
-    struct job *job, size_t column, const struct sheet_row *row, enum meaning meaning, bool is_strong)
+void plausibility_doubt_column (struct job *job, enum doubt doubt, size_t column, const struct sheet_row *row,
+    const char *contents, enum meaning meaning)
 {
     enum meaning present = job->columns[column].meaning;
-    const char *finding =
-        holds (job, column, meaning == MEANING_ROOM ? "names of your rooms" : "names of your offers", row);
-    if (is_strong) {
-        json_t *choices = report_doubt (job, row, finding, "What does it mean?");
-        columns_choice (job, choices, column, meaning, meanings[meaning].label);
-        columns_choice (job, choices, column, present,
-            present == MEANING_IGNORE ? "something else: ignore it" : meanings[present].label);
-    } else {
-        report_warn (job, row, pool_format (&job->pool, "%s It is not read as %s.", finding, meanings[meaning].label));
-    }
+    json_t *choices = report_doubt (job, doubt, row,
+        pool_format (&job->pool, "The column \"%s\" has %s, such as \"%s\" in line %u. It is not read as %s.",
+            job->columns[column].title, contents, report_clip (job, cell_at (row, column)), (unsigned) row->line,
+            meanings[meaning].label),
+        "What does it mean?");
+    columns_choice (job, choices, column, meaning, meanings[meaning].label);
+    columns_choice (job, choices, column, present,
+        present == MEANING_IGNORE ? "something else: ignore it" : meanings[present].label);
     job->columns[column].suggestion = meaning;
+}
+
+static void doubt_column (
+    struct job *job, size_t column, const struct sheet_row *row, enum meaning meaning, enum doubt doubt)
+{
+    plausibility_doubt_column (
+        job, doubt, column, row, meaning == MEANING_ROOM ? "names of your rooms" : "names of your offers", meaning);
 }
 
 /* The other values may be other businesses, but also suppliers or sales channels. */
@@ -82,10 +80,10 @@ static void check_doubles (struct job *job, size_t column, const struct offers_e
         map_set (named, text, i);
         same_prices += offer->price_minor == entry->want.price_minor && strcasestr (entry->name, text) == NULL;
     }
+    bool is_answered = job_has (job, MEANING_NAME) && job->columns[job->column_of[MEANING_NAME]].answered;
     if (first != NULL && 2 * json_object_size (named) > rows)
         doubt_column (job, column, first, MEANING_NAME,
-            same_prices > 1 && 2 * same_prices > count &&
-                !(job_has (job, MEANING_NAME) && job->columns[job->column_of[MEANING_NAME]].answered));
+            same_prices > 1 && 2 * same_prices > count && !is_answered ? DOUBT_SERIOUS : DOUBT_SLIGHT);
 }
 
 void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count)
@@ -108,7 +106,7 @@ void plausibility_check_offers (struct job *job, const struct offers_entry *entr
                               columns_mostly (job, column, columns_is_distinctive);
         const struct sheet_row *row = may_have_rooms ? columns_find_own_room (job, column) : NULL;
         if (row != NULL)
-            doubt_column (job, column, row, MEANING_ROOM, false);
+            doubt_column (job, column, row, MEANING_ROOM, DOUBT_SLIGHT);
     }
 }
 
@@ -119,7 +117,7 @@ static void check_rooms (struct job *job, size_t column, const struct booking *b
 {
     const struct sheet_row *first = NULL;
     json_t *rooms = map_new (job), *offers = map_new (job);
-    size_t filled = 0, named = 0, fitting = 0;
+    size_t stays = 0, filled = 0, named = 0, fitting = 0;
     uint64_t number = 0;
     bool has_rooms = false; /* from another column */
     for (size_t i = 0; i < count && filled < COLUMNS_SAMPLE_ROWS; i++) {
@@ -127,7 +125,10 @@ static void check_rooms (struct job *job, size_t column, const struct booking *b
         const char *text = cell_at (booking->row, column);
         char offer[ID_TEXT_LEN + 1];
         has_rooms = has_rooms || booking->unit != NULL;
-        if (text[0] == '\0' || booking->stage == RESERVE_STAGE_CANCELLED || booking->offer->units == 0)
+        if (booking->stage == RESERVE_STAGE_CANCELLED || booking->offer->units == 0)
+            continue;
+        stays++;
+        if (text[0] == '\0')
             continue;
         filled++;
         const struct unit *unit = business_unit (job, booking->business, text);
@@ -148,9 +149,14 @@ static void check_rooms (struct job *job, size_t column, const struct booking *b
     bool is_distinctive = !is_serial && columns_mostly (job, column, columns_is_distinctive);
     bool varies = 10 * fitting >= 9 * filled && json_object_size (rooms) > json_object_size (offers);
     bool follows_types = varies && !is_serial && json_object_size (offers) > 1 && filled > CHANCE_ROWS_MAX;
+    bool is_likely = !has_rooms && (follows_types || (is_distinctive && 2 * fitting > named));
+    /* Wishes for a room fill only some rows. */
+    bool is_certain = is_likely && is_distinctive && 10 * fitting >= 9 * stays;
     if (is_distinctive || varies)
-        doubt_column (
-            job, column, first, MEANING_ROOM, !has_rooms && (follows_types || (is_distinctive && 2 * fitting > named)));
+        doubt_column (job, column, first, MEANING_ROOM,
+            is_certain  ? DOUBT_GRAVE
+            : is_likely ? DOUBT_SERIOUS
+                        : DOUBT_SLIGHT);
 }
 
 /* A file may have both the type that was booked and the one that was given. */
@@ -169,7 +175,7 @@ static void check_other_offers (struct job *job, size_t column, const struct boo
             first = bookings[i].row;
     }
     if (first != NULL && 2 * named > filled)
-        doubt_column (job, column, first, MEANING_OFFER, false);
+        doubt_column (job, column, first, MEANING_OFFER, DOUBT_SLIGHT);
 }
 
 /* The stays of several properties, read as those of one, overlap unless they have the same value in some column. */
@@ -194,7 +200,7 @@ static void check_overlaps (struct job *job, size_t column, const struct booking
     /* By chance, one pair in `values` would be alike. */
     if (example[0] == NULL || (alike + 1) * values * CHANCE_ROWS_MAX > pairs)
         return;
-    json_t *choices = report_doubt (job, example[1],
+    json_t *choices = report_doubt (job, DOUBT_SERIOUS, example[1],
         pool_format (&job->pool, "Many stays overlap, as in lines %u and %u, and the column \"%s\" tells them apart.",
             (unsigned) example[0]->line, (unsigned) example[1]->line, job->columns[column].title),
         "What does it mean?");
@@ -224,7 +230,7 @@ static bool may_be_reference (const char *text)
 static void ask_about_reference (struct job *job, const char *finding)
 {
     size_t column = job->column_of[MEANING_REFERENCE], distinct = columns_distinct (job, column, SHEET_ROWS_MAX);
-    json_t *choices = report_doubt (job, NULL, finding, "Which column identifies a booking?");
+    json_t *choices = report_doubt (job, DOUBT_SERIOUS, NULL, finding, "Which column identifies a booking?");
     for (size_t i = 0; i < job->columns_count; i++)
         if (is_unused (job, i) && columns_mostly (job, i, may_be_reference) && !columns_numbers_rows (job, i) &&
             columns_distinct (job, i, distinct + 1) > distinct)

@@ -4,6 +4,7 @@
  *   1. A check changes nothing in the plan. It only adds to the report, and names a line.
  *   2. It asks only if the file has another reading that fits better, and one answer keeps the present reading. What is
  *      merely unusual, such as one bottle of champagne, gets at most a note, so that a correct file is not stopped.
+ *   3. It stops a script only if the present reading is very probably wrong. See enum doubt.
  */
 #ifndef MAITRE_IMPORT_PLAUSIBILITY_H
 #define MAITRE_IMPORT_PLAUSIBILITY_H
@@ -15,6 +16,9 @@
 
 void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count);
 void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count);
+/* Offers `meaning` in place of the column's present one. `contents` says what the column has, as `row` shows. */
+void plausibility_doubt_column (struct job *job, enum doubt doubt, size_t column, const struct sheet_row *row,
+    const char *contents, enum meaning meaning);
 
 /* ---- plausibility_amounts.c */
 

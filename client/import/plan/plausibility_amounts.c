@@ -62,10 +62,10 @@ static const char *describe (struct job *job, const struct read_amount *amount)
         show (job, amount->minor, amount->currency));
 }
 
-static void ask_about_fraction (struct job *job, const struct read_amount *amount, uint64_t median)
+static void ask_about_fraction (struct job *job, enum doubt doubt, const struct read_amount *amount, uint64_t median)
 {
     const char *currency = amount->currency;
-    json_t *choices = report_doubt (job, amount->row,
+    json_t *choices = report_doubt (job, doubt, amount->row,
         pool_format (&job->pool, "%s, but the other amounts are around %s.", describe (job, amount),
             show (job, median, currency)),
         "How should such amounts be read?");
@@ -94,8 +94,9 @@ static void check_fractions (struct job *job, struct read_amount *amounts, size_
     uint64_t median = sorted[(others - 1) / 2];
     bool is_low =
         !are_usual && lowest->minor * (job->has_mixed_marks ? LOW_AMONG_MIXED_MARKS : NEARER_AS_THOUSANDS) < median;
+    bool is_certain = 2 * others > count && lowest->minor * NEARER_AS_THOUSANDS < median;
     if (is_low && job->options->outliers == NULL && (job->has_mixed_marks || 2 * others > count))
-        ask_about_fraction (job, lowest, median);
+        ask_about_fraction (job, is_certain ? DOUBT_GRAVE : DOUBT_SERIOUS, lowest, median);
     const char *note =
         pool_format (&job->pool, "Check these amounts, which could also be thousands. %s.", describe (job, lowest));
     for (size_t i = 0; i < count && (is_low || job->has_mixed_marks); i++)

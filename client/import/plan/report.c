@@ -77,9 +77,11 @@ void report_warn (struct job *job, const struct sheet_row *row, const char *text
     json_array_remove (notes, count + 1);
 }
 
-json_t *report_doubt (struct job *job, const struct sheet_row *row, const char *finding, const char *question)
+json_t *report_doubt (
+    struct job *job, enum doubt doubt, const struct sheet_row *row, const char *finding, const char *question)
 {
-    if (report_has (job, "changes") || report_has (job, "unfit") || report_has (job, "problems"))
+    if (doubt >= (job->options->attended ? DOUBT_SERIOUS : DOUBT_GRAVE) &&
+        (report_has (job, "changes") || report_has (job, "unfit") || report_has (job, "problems")))
         return report_ask (job, pool_format (&job->pool, "%s %s", finding, question));
     report_warn (job, row, finding);
     return NULL;

@@ -113,14 +113,17 @@ static bool take_parameter (struct import_options *options, const char *name, co
             *texts[i].text = value;
             return true;
         }
+    bool is_boolean = strcmp (value, "true") == 0 || strcmp (value, "false") == 0;
     if (strcmp (name, "column") == 0 && options->columns_count < IMPORT_ANSWERS_MAX)
         options->columns[options->columns_count++] = value;
     else if (strcmp (name, "offer") == 0 && options->offers_count < IMPORT_ANSWERS_MAX)
         options->offers[options->offers_count++] = value;
     else if (strcmp (name, "status") == 0 && options->statuses_count < IMPORT_ANSWERS_MAX)
         options->statuses[options->statuses_count++] = value;
-    else if (strcmp (name, "partial") == 0 && (strcmp (value, "true") == 0 || strcmp (value, "false") == 0))
+    else if (strcmp (name, "partial") == 0 && is_boolean)
         options->partial = value[0] == 't';
+    else if (strcmp (name, "attended") == 0 && is_boolean)
+        options->attended = value[0] == 't';
     else
         return false;
     return true;

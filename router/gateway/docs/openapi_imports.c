@@ -140,6 +140,8 @@ static json_t *parameters_of (enum heading_table table)
     add_query (parameters, "outliers",
         json_pack ("{s:s, s:[s], s:s}", "type", "string", "enum", "keep", "description",
             "Do not ask about amounts that are far from the others."));
+    add_query (
+        parameters, "attended", typed ("boolean", "A person answers: ask about doubts that are otherwise only notes."));
     add_query (parameters, "encoding", typed ("string", "Of a CSV file that is not Unicode, such as windows-1250."));
     add_query (parameters, "sheet", typed ("string", "The sheet of an .xlsx file; default: the first."));
     add_query (parameters, "only", typed ("string", "HEADING=VALUE: import only the rows with this value."));

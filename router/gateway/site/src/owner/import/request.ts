@@ -35,10 +35,10 @@ export const noAnswers: Answers = { column: [], offer: [], status: [] };
 const patient = { timeoutMs: 600_000 };
 
 export const preview = (id: string, { contents, bytes, answers }: Upload) =>
-  ask(`/v1/providers/{id}/imports/${contents}/preview`, { id, ...answers }, bytes, patient);
+  ask(`/v1/providers/{id}/imports/${contents}/preview`, { id, ...answers, attended: true }, bytes, patient);
 
 export const apply = (id: string, { contents, bytes, answers }: Upload) =>
-  write("post", `/v1/providers/{id}/imports/${contents}`, { id, ...answers }, bytes, patient);
+  write("post", `/v1/providers/{id}/imports/${contents}`, { id, ...answers, attended: true }, bytes, patient);
 
 /** Adds the answer that one choice of a question stands for. */
 export const withChoice = (answers: Answers, option: string, value: string): Answers =>
