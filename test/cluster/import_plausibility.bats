@@ -22,7 +22,7 @@ import() {
 }
 
 # at_terminal WHAT OPTION...: prints what a person sees up to the first question, which gets no answer.
-at_terminal() { script -qec "maitre $1 import file.csv ${*:2}" /dev/null <<<'' | tr -s '\r\n ' ' '; }
+at_terminal() { script -qec "'$MAITRED_BIN/maitre' $1 import file.csv ${*:2}" /dev/null <<<'' | tr -s '\r\n ' ' '; }
 
 # hotel TYPE,ROOM...
 hotel() {
@@ -83,7 +83,7 @@ hotel() {
   rows Name,Price,Data 'Gin,8,"{""price"":14}"' 'Rum,8,"{""rank"":14}"' 'Port,8,Glass 8 / Bottle 30'
   matches 'wrote 3 | lines 2,4: The column "Data" seems to have prices*' "$(import catalog)"
   rows Name,Price,Lunes,Kilos Wings,9.50,8.50,0.25 Ribs,14.00,,0.40
-  matches 'wrote 2 | lines : The column "Lunes" seems to have prices. They are not imported. | lines : Prices*' "$(import catalog)"
+  matches 'wrote 2 | lines 2: The column "Lunes" seems to have prices. They are not imported. | lines : Prices*' "$(import catalog)"
   rows Name,Price,Where "Jam,2,$MAITRE_PROVIDER" Ham,4,Annex
   matches 'wrote 2 | lines 3: Check that these rows are yours*' "$(import catalog)"
 }
@@ -137,4 +137,61 @@ hotel() {
   matches '*Many stays overlap, as in lines 2 and 3*Number:*' "$(at_terminal reserve)"
   matches '*Note, line 3: Many stays overlap*' "$(maitre reserve import file.csv 2>&1)"
   matches 'wrote 9 |*Bo*' "$(import reserve --column Site=offer --offer 1= --offer 2=Villa)"
+}
+
+@test "an ignored column of bookings is pointed out by what its values are" {
+  hotel Twin,101 Twin,102
+  local case value meaning number=0
+  for case in 'canceled|cancellations' 'paid at the portal|payment statuses' 'in house|statuses' 'a@b.example|e-mail' \
+    '(030) 555 01 02|long numbers' '2|small numbers' 'false|yes or no' 'QX77A|codes' 'arrives late with a dog|texts'; do
+    IFS='|' read -r value meaning <<<"$case"
+    rows Guest,Arrival,Nights,Xy "Al $((++number)),$(day "$number"),1,$value"
+    matches "wrote 1 | lines 2: The column \"Xy\" has $meaning*" "$(import reserve)"
+  done
+  rows Guest,Arrival,Nights,Xy "Bo,$(day 30),1,accepted" "Cy,$(day 30),1,declined"
+  matches '*"declined" in line 3*Number:*' "$(at_terminal reserve)"
+  matches 'wrote 1 |*Bo*' "$(import reserve --column Xy=state)"
+  rows Guest,Arrival,Nights,Xy "Di,$(day 40),1,true" "Ed,$(day 41),1,false" "Flo,$(day 42),1,true"
+  matches '*"false" in line 3*Number:*' "$(at_terminal reserve)"
+}
+
+@test "the names of offers are not taken for guests unnoticed" {
+  hotel Twin,101 Loft,201
+  rows Name,Arrival,Nights "Loft,$(day 1),1"
+  matches 'wrote 0 |*--column Name=offer*' "$(import reserve)"
+  rows Name,Room,Arrival,Nights "Loft,201,$(day 1),1"
+  matches 'wrote 1 | lines 2: The column "Name" has names of your offers*' "$(import reserve)"
+}
+
+@test "an ignored column of a menu is pointed out by what its values are" {
+  business restaurant
+  local case value meaning number=0
+  for case in 'sold out|statuses' 'milk|allergens' '7%|percentages' 'CHF|currencies' 'Desserts|sections'; do
+    IFS='|' read -r value meaning <<<"$case"
+    rows Name,Price,Xy "Pie $((++number)),€4,$value"
+    matches "wrote 1 | lines 2: The column \"Xy\" has $meaning*" "$(import catalog)"
+  done
+  rows Name,Price,Vegan Tart,4,no Salad,5,yes
+  matches 'wrote 2 | lines : *not imported: "Vegan" ("yes" in line 3).*' "$(import catalog)"
+}
+
+@test "a section with a second price column keeps its title, and those prices are pointed out" {
+  business restaurant
+  rows 'Sides;Price;' 'Chips;40;' 'Pies;Price;Price' 'Leek;90;140' 'Beef;110;170'
+  matches 'wrote 3 |*"#3" seems to have prices*in Pies*' "$(import catalog --currency INR)"
+}
+
+@test "prices that are only guessed from plain numbers are pointed out" {
+  business hotel
+  rows 204,Twin 101,Single 302,Suite
+  matches '*"204" in line 1*Number:*' "$(at_terminal catalog --currency EUR)"
+  matches 'wrote 3 | lines 1: No heading*' "$(import catalog --currency EUR)"
+}
+
+@test "totals that are prices of one night are pointed out, and the reverse" {
+  hotel Twin,101
+  rows Guest,Arrival,Nights,Total "Al,$(day 1),3,100" "Bo,$(day 5),4,100"
+  matches 'wrote 2 |*lines 2: The column "Total" has*one night*' "$(import reserve)"
+  rows 'Guest,Arrival,Nights,Nightly price' "Cy,$(day 11),3,300" "Di,$(day 15),4,400"
+  matches 'wrote 2 |*lines 2: The column "Nightly price" has*whole stay*' "$(import reserve)"
 }

@@ -307,7 +307,10 @@ static size_t find_candidates (struct job *job, enum meaning meaning, size_t can
     if (meaning == MEANING_PRICE)
         return columns_price_candidates (job, candidates);
     for (size_t i = 0; i < job->columns_count; i++)
-        if (!job->columns[i].answered && job->columns[i].meaning == MEANING_IGNORE &&
+        if (!job->columns[i].answered &&
+            (job->columns[i].meaning == MEANING_IGNORE ||
+                (meaning == MEANING_OFFER &&
+                    business_offer (job, job->businesses[0], example_of (job, i), NULL) != NULL)) &&
             (columns_mostly (job, i, is_date ? columns_is_date : columns_is_words) ||
                 (meaning == MEANING_OFFER && columns_find_own_room (job, i) != NULL)))
             candidates[count++] = i;

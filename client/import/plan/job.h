@@ -17,6 +17,7 @@ struct column {
     enum meaning meaning;
     enum heading_fit fit;
     bool answered;
+    bool is_doubted;         /* a warning or question names it already */
     const char *reason;      /* why it has this meaning, if the heading alone does not say; or NULL */
     struct amount sign;      /* the currency that its heading names */
     enum meaning suggestion; /* another meaning that its values would fit, or MEANING_IGNORE */

@@ -81,10 +81,12 @@ static bool is_titled_headings (const struct job *job, const struct sheet_row *r
     if (job->kind != OFFER_KIND_DISH || !cell_says (job, row, MEANING_NAME) ||
         offers_price_column (job, row) == NO_COLUMN)
         return false;
-    for (size_t i = 0; i < job->columns_count; i++)
-        if (cell_at (row, i)[0] != '\0' &&
-            text_same (cell_at (row, i), job->columns[i].heading) == (i == job->column_of[MEANING_NAME]))
+    const char *price = job->columns[offers_price_column (job, row)].heading;
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const char *heading = job->columns[i].heading[0] != '\0' ? job->columns[i].heading : price;
+        if (cell_at (row, i)[0] != '\0' && text_same (cell_at (row, i), heading) == (i == job->column_of[MEANING_NAME]))
             return false;
+    }
     return true;
 }
 

@@ -64,29 +64,32 @@ bool offers_has_description (const struct offer *offer, const char *text)
     return bytes_equal (stored, bytes_text (text));
 }
 
-/* 0 unless the text is an amount with two decimals. */
-static uint64_t cents_of (const char *text)
+/* 0 unless the text is an amount. *decimals is the number of digits behind its mark. */
+static uint64_t cents_of (const char *text, size_t *decimals)
 {
     struct amount amount;
     uint64_t cents = 0;
-    const char *mark = amount_parse (text, &amount) ? strpbrk (amount.digits, ".,") : NULL;
-    return mark != NULL && strlen (mark + 1) == 2 &&
-                   amount_minor (&amount, "EUR", MONEY_POINT_UNKNOWN, &cents) == MONEY_FINE
-               ? cents
-               : 0;
+    if (!amount_parse (text, &amount) || amount_minor (&amount, "EUR", MONEY_POINT_UNKNOWN, &cents) != MONEY_FINE)
+        return 0;
+    const char *mark = strpbrk (amount.digits, ".,");
+    *decimals = mark != NULL ? strlen (mark + 1) : 0;
+    return cents;
 }
 
 /* Whether nearly all values are written like their row's price and are close to it, as a special offer is. */
 static bool follows_prices (const struct job *job, size_t column)
 {
+    bool may_be_whole = column > job->column_of[MEANING_PRICE] && !heading_denies_price (job->columns[column].heading);
     size_t filled = 0, close = 0;
     for (size_t i = 0; i < job->rows_count && filled < COLUMNS_SAMPLE_ROWS; i++) {
         const char *text = cell_at (&job->rows[i], column);
-        if (text[0] == '\0')
+        size_t decimals = 0, own_decimals = 0;
+        uint64_t own = text[0] != '\0' ? cents_of (cell_of (job, &job->rows[i], MEANING_PRICE), &own_decimals) : 0;
+        if (own == 0)
             continue;
-        uint64_t cents = cents_of (text), own = cents_of (cell_of (job, &job->rows[i], MEANING_PRICE));
+        uint64_t cents = cents_of (text, &decimals);
         filled++;
-        close += cents > 0 && cents <= 2 * own && own <= 2 * cents;
+        close += decimals == own_decimals && (decimals == 2 || may_be_whole) && cents <= 2 * own && own <= 2 * cents;
     }
     return 5 * close > 4 * filled;
 }
@@ -133,15 +136,13 @@ void offers_note_unused_prices (struct job *job, const char *currency)
             continue;
         const char *note = pool_format (
             &job->pool, "The column \"%s\" seems to have prices. They are not imported.", job->columns[column].title);
-        if (has_prices (job, column)) {
-            report_warn (job, NULL, note);
-            continue;
-        }
-        bool found = false;
+        bool is_plain = has_prices (job, column), found = is_plain;
         for (size_t i = 0; i < job->rows_count && (found || i < COLUMNS_SAMPLE_ROWS); i++)
-            if (hides_prices (job, &job->rows[i], cell_at (&job->rows[i], column), currency)) {
+            if (is_plain ? columns_is_price (cell_at (&job->rows[i], column))
+                         : hides_prices (job, &job->rows[i], cell_at (&job->rows[i], column), currency)) {
                 report_warn (job, &job->rows[i], note);
                 found = true;
             }
+        job->columns[column].is_doubted = found;
     }
 }

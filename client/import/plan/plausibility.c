@@ -2,9 +2,11 @@
 #include "client/import/plan/plausibility.h"
 
 #include "client/formats/text.h"
+#include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 
 #define FAR_FROM_OFFER 20 /* a factor that no season or discount explains */
+#define NEAR_OFFER 1.25
 #define CHANCE_ROWS_MAX 4 /* so few small numbers may fit the rooms by chance */
 #define PROPERTIES_MAX 20
 #define DIGITS "0123456789"
@@ -31,7 +33,9 @@ void plausibility_doubt_column (struct job *job, enum doubt doubt, size_t column
     columns_choice (job, choices, column, meaning, meanings[meaning].label);
     columns_choice (job, choices, column, present,
         present == MEANING_IGNORE ? "something else: ignore it" : meanings[present].label);
-    job->columns[column].suggestion = meaning;
+    job->columns[column].is_doubted = true;
+    if (doubt > DOUBT_SLIGHT)
+        job->columns[column].suggestion = meaning;
 }
 
 static void doubt_column (
@@ -39,6 +43,7 @@ static void doubt_column (
 {
     plausibility_doubt_column (
         job, doubt, column, row, meaning == MEANING_ROOM ? "names of your rooms" : "names of your offers", meaning);
+    job->columns[column].suggestion = meaning;
 }
 
 /* The other values may be other businesses, but also suppliers or sales channels. */
@@ -86,6 +91,29 @@ static void check_doubles (struct job *job, size_t column, const struct offers_e
             same_prices > 1 && 2 * same_prices > count && !is_answered ? DOUBT_SERIOUS : DOUBT_SLIGHT);
 }
 
+static bool is_whole_number (const char *text)
+{
+    return text[strspn (text, DIGITS)] == '\0';
+}
+
+/* In a list without prices, the only numbers are those of the rooms, or weights. */
+static void check_guessed_prices (struct job *job, const struct sheet_row *row)
+{
+    size_t column = job->column_of[MEANING_PRICE];
+    if (column == NO_COLUMN || job->columns[column].answered || job->columns[column].fit != HEADING_UNKNOWN ||
+        !columns_mostly (job, column, is_whole_number))
+        return;
+    bool may_be_rooms = job->kind == OFFER_KIND_ROOM && !job_has (job, MEANING_ROOM) &&
+                        columns_mostly (job, column, values_is_typical_room_number);
+    json_t *choices = report_doubt (job, may_be_rooms ? DOUBT_SERIOUS : DOUBT_SLIGHT, row,
+        pool_format (&job->pool,
+            "No heading is known to mean the price, so numbers such as \"%s\" in line %u are read as prices.",
+            report_clip (job, cell_at (row, column)), (unsigned) row->line),
+        "What are they?");
+    columns_choice (job, choices, column, MEANING_ROOM, meanings[MEANING_ROOM].label);
+    columns_choice (job, choices, column, MEANING_PRICE, meanings[MEANING_PRICE].label);
+}
+
 void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count)
 {
     if (!job_goes_on (job) || report_has (job, "questions"))
@@ -108,6 +136,9 @@ void plausibility_check_offers (struct job *job, const struct offers_entry *entr
         if (row != NULL)
             doubt_column (job, column, row, MEANING_ROOM, DOUBT_SLIGHT);
     }
+    if (count > 0)
+        check_guessed_prices (job, entries[0].row);
+    plausibility_check_ignored (job);
 }
 
 /* ---- the rooms and offers of bookings */
@@ -159,10 +190,11 @@ static void check_rooms (struct job *job, size_t column, const struct booking *b
                         : DOUBT_SLIGHT);
 }
 
-/* A file may have both the type that was booked and the one that was given. */
+/* A file may have both the type that was booked and the one that was given. "Name" may be that of the offer. */
 static void check_other_offers (struct job *job, size_t column, const struct booking *bookings, size_t count)
 {
     const struct sheet_row *first = NULL;
+    bool is_guest = job->columns[column].meaning == MEANING_GUEST;
     size_t filled = 0, named = 0;
     for (size_t i = 0; i < count && filled < COLUMNS_SAMPLE_ROWS; i++) {
         const char *text = cell_at (bookings[i].row, column);
@@ -171,11 +203,11 @@ static void check_other_offers (struct job *job, size_t column, const struct boo
         const struct offer *offer = business_offer (job, bookings[i].business, text, NULL);
         filled++;
         named += offer != NULL;
-        if (first == NULL && offer != NULL && offer != bookings[i].offer)
+        if (first == NULL && offer != NULL && (is_guest || offer != bookings[i].offer))
             first = bookings[i].row;
     }
     if (first != NULL && 2 * named > filled)
-        doubt_column (job, column, first, MEANING_OFFER, DOUBT_SLIGHT);
+        doubt_column (job, column, first, MEANING_OFFER, is_guest ? DOUBT_SERIOUS : DOUBT_SLIGHT);
 }
 
 /* The stays of several properties, read as those of one, overlap unless they have the same value in some column. */
@@ -287,6 +319,31 @@ static void check_guest_numbers (struct job *job, const struct sheet_row *row)
             job->columns[column].title));
 }
 
+/* ---- the prices of bookings */
+
+/* "Amount" may be the price of one night, and "Rate" that of the stay. The prices of the offers tell. */
+static void check_price_period (struct job *job, const struct booking *bookings, size_t count)
+{
+    bool is_total = job_has (job, MEANING_TOTAL);
+    size_t column = job->column_of[is_total ? MEANING_TOTAL : MEANING_NIGHTLY_PRICE], stays = 0, fitting = 0;
+    const struct sheet_row *first = NULL;
+    for (size_t i = 0; i < count && column != NO_COLUMN && !job->columns[column].answered; i++) {
+        const struct booking *booking = &bookings[i];
+        double nights = (double) booking->item.count, total = (double) booking->total_minor;
+        if (!booking->creates || !booking->has_total || nights < 2)
+            continue;
+        double usual = (double) booking->offer->price_minor * nights * (double) booking->item.quantity;
+        double otherwise = is_total ? total * nights : total / nights;
+        stays++;
+        if (otherwise < usual * NEAR_OFFER && usual < otherwise * NEAR_OFFER && fitting++ == 0)
+            first = booking->row;
+    }
+    if (fitting > 1 && 3 * fitting > 2 * stays)
+        plausibility_doubt_column (job, DOUBT_SERIOUS, column, first,
+            is_total ? "about your prices for one night" : "about your prices for the whole stay",
+            is_total ? MEANING_NIGHTLY_PRICE : MEANING_TOTAL);
+}
+
 void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count)
 {
     bool has_payments =
@@ -308,7 +365,7 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
     for (size_t column = 0; column < job->columns_count; column++) {
         enum meaning meaning = job->columns[column].meaning;
         check_business_names (job, column);
-        if (is_unused (job, column))
+        if (is_unused (job, column) || (meaning == MEANING_GUEST && !job->columns[column].answered))
             check_other_offers (job, column, bookings, count);
         if (is_unused (job, column) && !job_has (job, MEANING_OFFER) && !job_has (job, MEANING_ROOM))
             check_overlaps (job, column, bookings, count);
@@ -320,4 +377,6 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
     check_references (job, bookings, count);
     if (count > 0)
         check_guest_numbers (job, bookings[0].row);
+    check_price_period (job, bookings, count);
+    plausibility_check_ignored (job);
 }

@@ -20,6 +20,11 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
 void plausibility_doubt_column (struct job *job, enum doubt doubt, size_t column, const struct sheet_row *row,
     const char *contents, enum meaning meaning);
 
+/* ---- plausibility_ignored.c */
+
+/* After the other checks. Names the ignored columns with values that those have not named. */
+void plausibility_check_ignored (struct job *job);
+
 /* ---- plausibility_amounts.c */
 
 /* Remembers how an amount was read. */

@@ -94,8 +94,8 @@ static void check_fractions (struct job *job, struct read_amount *amounts, size_
     uint64_t median = sorted[(others - 1) / 2];
     bool is_low =
         !are_usual && lowest->minor * (job->has_mixed_marks ? LOW_AMONG_MIXED_MARKS : NEARER_AS_THOUSANDS) < median;
-    bool is_certain = 2 * others > count && lowest->minor * NEARER_AS_THOUSANDS < median;
-    if (is_low && job->options->outliers == NULL && (job->has_mixed_marks || 2 * others > count))
+    bool is_certain = 2 * others > count; /* three decimals are the exception in this file */
+    if (is_low && job->options->outliers == NULL && (job->has_mixed_marks || is_certain))
         ask_about_fraction (job, is_certain ? DOUBT_GRAVE : DOUBT_SERIOUS, lowest, median);
     const char *note =
         pool_format (&job->pool, "Check these amounts, which could also be thousands. %s.", describe (job, lowest));

@@ -47,18 +47,18 @@ bool statuses_names_booking (const char *text)
     return words_match (statuses[ROW_BOOKING].values, text);
 }
 
+bool statuses_mentions_payment (const char *text)
+{
+    return words_mention (statuses[ROW_PAID].values, text);
+}
+
 static const char *key_of (struct job *job, enum meaning column, const char *text)
 {
     return pool_format (&job->pool, "%d %s", (int) column, map_key (job, text));
 }
 
-enum row_status statuses_find (struct job *job, enum meaning column, const char *text)
+enum row_status statuses_known (enum meaning column, const char *text)
 {
-    size_t answer = job->options->statuses_count > 0 && text[0] != '\0'
-                        ? map_get (job->statuses, key_of (job, column, text))
-                        : SIZE_MAX;
-    if (answer != SIZE_MAX)
-        return (enum row_status) answer;
     for (enum row_status i = 0; i < ROW_UNKNOWN; i++)
         if (statuses[i].column == column && (text[0] == '\0' || words_match (statuses[i].values, text)))
             return i;
@@ -66,6 +66,14 @@ enum row_status statuses_find (struct job *job, enum meaning column, const char 
         if (statuses[i].column == column && words_mention (statuses[i].words, text))
             return words_mention ("not nicht non no nie", text) ? ROW_UNKNOWN : i;
     return ROW_UNKNOWN;
+}
+
+enum row_status statuses_find (struct job *job, enum meaning column, const char *text)
+{
+    size_t answer = job->options->statuses_count > 0 && text[0] != '\0'
+                        ? map_get (job->statuses, key_of (job, column, text))
+                        : SIZE_MAX;
+    return answer != SIZE_MAX ? (enum row_status) answer : statuses_known (column, text);
 }
 
 static void add_choices (struct job *job, json_t *choices, enum meaning column, const char *text)

@@ -24,9 +24,13 @@ enum row_status {
 bool statuses_open (struct job *job);
 /* What the text means in the column with this meaning. */
 enum row_status statuses_find (struct job *job, enum meaning column, const char *text);
-/* The same for a row's cell. With ROW_UNKNOWN, it has asked or reported a problem. */
+/* The same without the answers. */
+enum row_status statuses_known (enum meaning column, const char *text);
+/* statuses_find for a row's cell. With ROW_UNKNOWN, it has asked or reported a problem. */
 enum row_status statuses_read (struct job *job, const struct sheet_row *row, enum meaning column);
 /* "Reservation" and the like. */
 bool statuses_names_booking (const char *text);
+/* "Paid by card" and the like. */
+bool statuses_mentions_payment (const char *text);
 
 #endif

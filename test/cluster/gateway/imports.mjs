@@ -42,6 +42,14 @@ test ("the report lists a file's statuses, and a parameter says what one means",
   assert.equal ((await send (provider, "reservations?status=Option", file)).code, 400);
 });
 
+test ("a doubt is a question only if a person attends", async () => {
+  const { provider } = await hotel (), file = "guest,offer,arrival,nights,xy\nAnn,Double,2047-03-01,2,cancelled\n";
+  const { json: asked } = await send (provider, "reservations?attended=true", file);
+  assert.deepEqual ([asked.applied, asked.questions[0].choices[0].value], [false, "xy=state"]);
+  const { json: done } = await send (provider, "reservations", file);
+  assert.deepEqual ([done.written, done.notes[0].lines], [1, [2]]);
+});
+
 test ("rows of another provider are left out, although the caller works for both", async () => {
   const own = await hotel (), other = await hotel ();
   const { json } = await send (own.provider, "offers", `provider,name,price\nSeaview,Loft,70\n${other.provider},Cellar,50\n`);

@@ -99,6 +99,15 @@ task ("O4: an owner is asked about a price at a thousandth, and sees its line if
   assert.deepEqual ((await offersOf (id)).map (offer => offer.price_minor), [4000, 22000, 145000, 300000]);
 });
 
+task ("O4: an owner is asked about a column that would only be a warning for a script", async () => {
+  const { page } = await open ("restaurant");
+  await choose (page, "menu.csv", ["Name;Price;Today", "Tea;2 €;available", "Stew;9 €;sold out"]);
+  await page.getByRole ("heading", { name: /"sold out" in line 3/ }).waitFor ();
+  await checkPage (page, "import-doubt");
+  await page.getByRole ("button", { name: "The status", exact: true }).click ();
+  await page.getByRole ("row", { name: /Stew.*paused/ }).waitFor ();
+});
+
 task ("O4: a menu is imported although a node and the gateway die after the preview, and a repeat doubles nothing", async () => {
   const { id, page } = await open ("restaurant");
   await choose (page, "menu.csv", ["%PDF-1.7"]);
