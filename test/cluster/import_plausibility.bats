@@ -83,7 +83,8 @@ hotel() {
   rows Name,Price,Data 'Gin,8,"{""price"":14}"' 'Rum,8,"{""rank"":14}"' 'Port,8,Glass 8 / Bottle 30'
   matches 'wrote 3 | lines 2,4: The column "Data" seems to have prices*' "$(import catalog)"
   rows Name,Price,Lunes,Kilos Wings,9.50,8.50,0.25 Ribs,14.00,,0.40
-  matches 'wrote 2 | lines 2: The column "Lunes" seems to have prices. They are not imported. | lines : Prices*' "$(import catalog)"
+  matches 'wrote 2 | lines 2: The column "Lunes" seems to have prices. They are not imported. | lines : Prices*' \
+    "$(import catalog)"
   rows Name,Price,Where "Jam,2,$MAITRE_PROVIDER" Ham,4,Annex
   matches 'wrote 2 | lines 3: Check that these rows are yours*' "$(import catalog)"
 }
@@ -153,6 +154,8 @@ hotel() {
   matches 'wrote 1 |*Bo*' "$(import reserve --column Xy=state)"
   rows Guest,Arrival,Nights,Xy "Di,$(day 40),1,true" "Ed,$(day 41),1,false" "Flo,$(day 42),1,true"
   matches '*"false" in line 3*Number:*' "$(at_terminal reserve)"
+  rows Guest,Arrival,Nights,Adults,Xy "Di,$(day 40),1,2,0" "Ed,$(day 41),1,2,1" "Flo,$(day 42),1,1,0"
+  matches '*"1" in line 3*the status*Number:*' "$(at_terminal reserve)"
 }
 
 @test "the names of offers are not taken for guests unnoticed" {

@@ -53,11 +53,6 @@ static bool is_small_number (const char *text)
     return amount_count (text, MONEY_POINT_UNKNOWN, true, &count) == MONEY_FINE && count <= PARTY_MAX;
 }
 
-static bool is_positive (const char *text)
-{
-    return strtoul (text, NULL, 10) > 0;
-}
-
 static bool is_several (const char *text)
 {
     return strtoul (text, NULL, 10) > 1;
@@ -105,7 +100,7 @@ static const struct kind {
     {BOOKINGS, MEANING_EMAIL, is_email, is_email, "e-mail addresses", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_TELEPHONE, is_telephone, is_telephone, "long numbers", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_UNITS, is_small_number, is_several, "small numbers", DOUBT_SERIOUS},
-    {BOOKINGS, MEANING_CHILDREN, is_small_number, is_positive, "small numbers", DOUBT_SLIGHT},
+    {BOOKINGS, MEANING_CHILDREN, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS | ROOMS, MEANING_PEOPLE, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS, MEANING_STATE, columns_is_flag, columns_is_flag, "yes or no", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_REFERENCE, values_is_code, columns_is_distinctive, "codes", DOUBT_SLIGHT},
