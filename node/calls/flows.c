@@ -6,6 +6,7 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define REQUEST_BYTES_MAX REGISTER_IDENTITY_REQUEST_ENCODED_MAX /* the largest */
+#define OPTIONAL_PATIENCE_MS 1000
 
 static void fail (struct flow *flow, struct call *call, const struct route_answer *answer)
 {
@@ -35,13 +36,16 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     if (call == NULL)
         return;
     if (flow->refused) {
-        if (flow->tolerated == NULL || answer->reason == NULL || strcmp (answer->reason, flow->tolerated) != 0)
+        if (!flow->optional &&
+            (flow->tolerated == NULL || answer->reason == NULL || strcmp (answer->reason, flow->tolerated) != 0))
             fail (flow, call, answer);
         return;
     }
     flow->written = flow->written || own->write;
     if (own->method == call->method)
         flow->replayed = answer->replayed;
+    if (own->method->reply == &empty_type)
+        return;
     flow->answer_len = answer->body.len <= sizeof flow->answer ? answer->body.len : 0;
     if (flow->answer_len > 0)
         memcpy (flow->answer, answer->body.data, flow->answer_len);
@@ -59,12 +63,13 @@ static void send_own (struct flow *flow, uint32_t number, const void *request, b
         call_refuse (flow->calls, call, STATUS_INVALID_ARGUMENT, "BAD_LOGIN", "this is no valid login; check it", 0);
         return;
     }
-    struct call *own = call_own (flow->calls, number, 0, answered, flow);
+    struct call *own = call_own (flow->calls, number, OPTIONAL_PATIENCE_MS, answered, flow);
     if (own == NULL) {
         fail (flow, call, &busy);
         return;
     }
-    own->deadline_ms = call->deadline_ms;
+    if (!flow->optional)
+        own->deadline_ms = call->deadline_ms;
     own->shard = method->route == ROUTE_NONE ? 0 : placement_shard (hash, flow->calls->core->config.shards);
     if (as_client || number == METHOD_NUMBER_AUTH_LOGIN || number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD)
         own->principal = call->principal;
@@ -89,6 +94,12 @@ void flow_ask (struct flow *flow, uint32_t method, const void *request, const ch
     flow->tolerated = tolerated;
     flow->step = then;
     send_own (flow, method, request, false);
+}
+
+void flow_try (struct flow *flow, uint32_t method, const void *request, flow_step *then)
+{
+    flow->optional = true;
+    flow_ask (flow, method, request, NULL, then);
 }
 
 void flow_pass (struct flow *flow, flow_step *then)
@@ -124,7 +135,14 @@ static void refuse_no_gateway (struct flow *flow)
         "only a gateway vouches for an identity; give it a valid API key with the scope gateway", 0);
 }
 
-static flow_step *first_step (const struct calls *calls, const struct call *call, bool by_gateway)
+static bool registers_address (struct bytes body)
+{
+    struct register_request request;
+    return codec_decode (&register_request_type, body, CODEC_LENIENT, NULL, &request, NULL) == STATUS_OK &&
+           request.has_address;
+}
+
+static flow_step *first_step (const struct calls *calls, const struct call *call, struct bytes body, bool by_gateway)
 {
     switch (call->method->number) {
     case METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL:
@@ -141,6 +159,16 @@ static flow_step *first_step (const struct calls *calls, const struct call *call
         return by_gateway ? flow_link_identity : refuse_no_gateway;
     case METHOD_NUMBER_AUTH_SAVE_BOOKING:
         return flow_save_booking;
+    case METHOD_NUMBER_AUTH_START_REGISTRATION:
+        return flow_start_registration;
+    case METHOD_NUMBER_AUTH_PROVE_EMAIL:
+        return flow_prove_email;
+    case METHOD_NUMBER_AUTH_REGISTER:
+        return registers_address (body) ? flow_register : NULL;
+    case METHOD_NUMBER_AUTH_CHANGE_EMAIL:
+        return flow_change_email;
+    case METHOD_NUMBER_CATALOG_DECIDE_APPLICATION:
+        return calls->core->rules >= RULES_5 ? flow_decide_application : NULL;
     default:
         return NULL;
     }
@@ -148,7 +176,7 @@ static flow_step *first_step (const struct calls *calls, const struct call *call
 
 bool flows_start (struct calls *calls, struct call *call, struct bytes body, bool by_gateway)
 {
-    flow_step *first = first_step (calls, call, by_gateway);
+    flow_step *first = first_step (calls, call, body, by_gateway);
     if (first == NULL)
         return false;
     struct flow *flow = malloc (sizeof *flow + body.len);
@@ -194,6 +222,7 @@ void flows_pump (struct calls *calls)
             destroy (at);
         } else {
             flow->step = NULL;
+            flow->optional = false;
             step (flow);
         }
     }

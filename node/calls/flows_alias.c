@@ -7,6 +7,7 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define CONFLICTS_MAX 4
+#define PROOF_TTL_MS 604800000 /* as long as an invitation works */
 #define LOGIN_NAME_BYTES_MAX 40
 
 static struct bytes digest_of (const struct flow *flow)
@@ -259,15 +260,15 @@ static void open_session (struct flow *flow)
     flow_ask (flow, METHOD_NUMBER_AUTH_OPEN_SESSION, &request, NULL, logged_in);
 }
 
-/* Claims the identity for the account that the last answer names. */
-static void claim_identity (struct flow *flow, flow_step *then)
+/* Claims the alias for the account that the last answer names. */
+static void claim_for_answer (struct flow *flow, uint64_t kind, flow_step *then)
 {
     struct register_reply account;
     if (!flow_read (flow, &register_reply_type, &account))
         return;
     flow->user = account.user;
     set_login (flow, account.login);
-    claim (flow, ALIAS_KIND_IDENTITY, then);
+    claim (flow, kind, then);
 }
 
 static void registered (struct flow *flow)
@@ -276,7 +277,7 @@ static void registered (struct flow *flow)
     if (flow->refused)
         flow->step = register_identity;
     else
-        claim_identity (flow, open_session);
+        claim_for_answer (flow, ALIAS_KIND_IDENTITY, open_session);
 }
 
 /* Such as "ann.daly.482113". The first choice follows from the identity, so that a second attempt finds the same account. */
@@ -317,41 +318,93 @@ void flow_login_by_identity (struct flow *flow)
     resolve (flow, identity_resolved);
 }
 
-/* ---- auth.LinkIdentity */
+/* ---- auth.LinkIdentity, auth.Register and auth.ChangeEmail: writes that give an account an alias, if that is free */
 
 static void refuse_taken (struct flow *flow)
 {
-    call_refuse (flow->calls, flow->call, STATUS_ALREADY_EXISTS, "IDENTITY_TAKEN",
-        "this identity logs in to another account; disconnect it there first", 0);
+    if (flow->alias.kind == ALIAS_KIND_EMAIL)
+        call_refuse (flow->calls, flow->call, STATUS_ALREADY_EXISTS, "EMAIL_TAKEN",
+            "this address already logs in to an account; log in with it, or reset its password", 0);
+    else
+        call_refuse (flow->calls, flow->call, STATUS_ALREADY_EXISTS, "IDENTITY_TAKEN",
+            "this identity logs in to another account; disconnect it there first", 0);
 }
 
 static void link_claimed (struct flow *flow)
 {
     struct register_reply reply = {.user = flow->user, .login = bytes_text (flow->login)};
-    if (is_holder (flow))
-        call_answer_value (flow->calls, flow->call, &reply);
+    if (is_holder (flow) &&
+        codec_encode (&register_reply_type, &reply, flow->answer, sizeof flow->answer, &flow->answer_len) == STATUS_OK)
+        flow_finish (flow);
     else
         refuse_taken (flow);
 }
 
 static void linked (struct flow *flow)
 {
-    claim_identity (flow, link_claimed);
+    claim_for_answer (flow, flow->alias.kind, link_claimed);
 }
 
 static void link_if_free (struct flow *flow)
 {
     uint8_t buffer[LOGIN_LEN_MAX];
     struct bytes login;
-    if (flow->alias.is_held && login_normalise (flow->request.link.login, buffer, &login) == STATUS_OK &&
+    if (flow->alias.is_held && login_normalise (flow->alias.claimant, buffer, &login) == STATUS_OK &&
         !bytes_equal (login, bytes_text (flow->login)))
         refuse_taken (flow);
+    else if (flow->alias.kind == ALIAS_KIND_EMAIL)
+        flow_pass (flow, linked);
     else
         flow_ask (flow, METHOD_NUMBER_AUTH_LINK_IDENTITY, &flow->request.link, NULL, linked);
 }
 
 void flow_link_identity (struct flow *flow)
 {
+    flow->alias.kind = ALIAS_KIND_IDENTITY;
+    flow->alias.claimant = flow->request.link.login;
     (void) alias_digest_identity (&flow->request.link.identity, flow->alias.digest);
     resolve (flow, link_if_free);
+}
+
+/* The proof comes first, so that only the address's owner learns that it is taken. */
+static void link_email (struct flow *flow, struct bytes login, const struct proven_email *address)
+{
+    flow->alias.kind = ALIAS_KIND_EMAIL;
+    flow->alias.claimant = login;
+    (void) alias_digest_email (address->email, flow->alias.digest);
+    if (identity_email_verify (flow->calls->identity, address->email, address->proof, clock_wall_ms ()))
+        resolve (flow, link_if_free);
+    else
+        call_refuse (flow->calls, flow->call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
+            "this link is too old or incomplete; ask for another one", 0);
+}
+
+void flow_register (struct flow *flow)
+{
+    link_email (flow, flow->request.registration.login, &flow->request.registration.address);
+}
+
+void flow_change_email (struct flow *flow)
+{
+    link_email (flow, flow->request.change.login, &flow->request.change.address);
+}
+
+/* ---- auth.ProveEmail */
+
+static void answer_proof (struct flow *flow)
+{
+    char proof[IDENTITY_EMAIL_PROOF_SIZE];
+    identity_email_prove (flow->calls->identity, flow->request.prove.email, clock_wall_ms () + PROOF_TTL_MS, proof);
+    struct prove_email_reply reply = {.proof = bytes_text (proof), .registered = flow->alias.is_held};
+    call_answer_value (flow->calls, flow->call, &reply);
+}
+
+void flow_prove_email (struct flow *flow)
+{
+    (void) alias_digest_email (flow->request.prove.email, flow->alias.digest);
+    if ((flow->call->principal.roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0)
+        resolve (flow, answer_proof);
+    else
+        call_refuse (flow->calls, flow->call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
+            "only maitre-worker makes this call; give it an operator's API key", 0);
 }

@@ -11,6 +11,7 @@
 #include "node/calls/calls.h"
 #include "node/services/accounts/alias/alias_digest.h"
 #include "schemas/generated/saved.h"
+#include "schemas/generated/signup.h"
 
 struct flow;
 typedef void flow_step (struct flow *flow);
@@ -23,6 +24,7 @@ struct flow {
     flow_step *step;   /* that runs next; NULL: the flow is over */
     bool waiting;
     const char *tolerated; /* the reason of a refusal that the next step handles; any other goes to the client */
+    bool optional;         /* the next step follows any refusal */
     bool refused;          /* with that reason */
     bool written;          /* a write has succeeded, so a failure leaves the outcome unknown */
     bool replayed;         /* the client's own write was a repetition */
@@ -34,15 +36,21 @@ struct flow {
         struct confirm_email_request confirm;
         struct get_user_request claim;
         struct save_booking_request save;
+        struct register_request registration;
+        struct start_registration_request start;
+        struct change_email_request change;
+        struct prove_email_request prove;
+        struct decide_application_request decide;
     } request;
     size_t answer_len;
-    uint8_t answer[1024];
+    uint8_t answer[2048]; /* the last one that was not of the type `empty` */
 
     struct {
         uint64_t kind;
         uint8_t digest[ALIAS_DIGEST_BYTES];
         struct alias_entry entry;
-        bool is_held; /* by the entry's user, whose login is in `login` */
+        bool is_held;          /* by the entry's user, whose login is in `login` */
+        struct bytes claimant; /* the login that asks for it */
         flow_step *resolved, *claimed;
     } alias;
     struct id user;
@@ -58,6 +66,8 @@ struct flow {
 
 /* Makes a call as this node. `tolerated` may be NULL. */
 void flow_ask (struct flow *flow, uint32_t method, const void *request, const char *tolerated, flow_step *then);
+/* The same for a call that the client's does not depend on. It waits only briefly. */
+void flow_try (struct flow *flow, uint32_t method, const void *request, flow_step *then);
 /* Makes the client's own write, as the client and with their request id. */
 void flow_pass (struct flow *flow, flow_step *then);
 /* Decodes the last answer, which the value borrows from until the next question. False after refusing. */
@@ -65,8 +75,9 @@ bool flow_read (struct flow *flow, const struct codec_type *type, void *value);
 /* Answers the client with the last answer. */
 flow_step flow_finish;
 
-/* The first steps: flows_alias.c and flows_saved.c. */
+/* The first steps: flows_alias.c, flows_mail.c and flows_saved.c. */
 flow_step flow_login_by_email, flow_forgot_by_email, flow_confirm_email, flow_claim_aliases, flow_login_by_identity,
-    flow_link_identity, flow_save_booking;
+    flow_link_identity, flow_save_booking, flow_prove_email, flow_register, flow_change_email, flow_start_registration,
+    flow_decide_application;
 
 #endif

@@ -277,7 +277,9 @@ static void take_address (
 
 static bool asks_for_link (const struct method *method)
 {
-    return method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD || method->number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL;
+    return method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD ||
+           method->number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL ||
+           method->number == METHOD_NUMBER_AUTH_START_REGISTRATION;
 }
 
 /* What wrong passwords count against. An e-mail address counts by itself, so that its limit reveals no account. */
@@ -334,7 +336,8 @@ static bool costs_a_hash (const struct method *method)
            method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD || method->number == METHOD_NUMBER_AUTH_REDEEM_RESET ||
            method->number == METHOD_NUMBER_AUTH_ENABLE_FACTOR || method->number == METHOD_NUMBER_AUTH_DISABLE_FACTOR ||
            method->number == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT || method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL ||
-           method->number == METHOD_NUMBER_AUTH_LINK_IDENTITY || method->number == METHOD_NUMBER_AUTH_UNLINK_IDENTITY;
+           method->number == METHOD_NUMBER_AUTH_LINK_IDENTITY || method->number == METHOD_NUMBER_AUTH_UNLINK_IDENTITY ||
+           method->number == METHOD_NUMBER_AUTH_CHANGE_EMAIL;
 }
 
 static bool needs_request_id (const struct method *method)

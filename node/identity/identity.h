@@ -148,6 +148,12 @@ struct identity_web_key {
 };
 size_t identity_web_keys (const struct identity *identity, struct identity_web_key keys[IDENTITY_SECRETS_MAX]);
 
+/* The proof, for a mailed link, that its holder reads the mail of exactly this address. Nothing is stored for it. */
+#define IDENTITY_EMAIL_PROOF_SIZE 49
+void identity_email_prove (
+    const struct identity *identity, struct bytes email, uint64_t until_ms, char proof[IDENTITY_EMAIL_PROOF_SIZE]);
+bool identity_email_verify (const struct identity *identity, struct bytes email, struct bytes proof, uint64_t now_ms);
+
 enum identity_reason {
     IDENTITY_ACCEPTED,
     IDENTITY_BAD_TOKEN, /* not a token of this cluster: malformed, tampered with, or another cluster's */

@@ -32,6 +32,7 @@ struct identity_keys {
     uint8_t token_public[crypto_sign_PUBLICKEYBYTES];
     uint8_t refresh_key[crypto_generichash_KEYBYTES];
     uint8_t hook_key[crypto_generichash_KEYBYTES];
+    uint8_t email_key[crypto_generichash_KEYBYTES];
     uint8_t web_secret[crypto_sign_SECRETKEYBYTES];
     uint8_t web_public[crypto_sign_PUBLICKEYBYTES];
     char web_key_id[IDENTITY_KEY_ID_LEN + 1];

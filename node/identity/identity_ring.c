@@ -18,7 +18,8 @@ enum derived {
     DERIVED_CLUSTER_SEED = 3,
     DERIVED_WEB_SEED = 4,
     DERIVED_HOOK_KEY = 5,
-    DERIVED_INTRODUCER_KEY = 6 /* from the cluster key's seed */
+    DERIVED_INTRODUCER_KEY = 6, /* from the cluster key's seed */
+    DERIVED_EMAIL_KEY = 7
 };
 
 static void derive (const uint8_t *secret, enum derived which, uint8_t *out, size_t out_len)
@@ -129,6 +130,7 @@ static void derive_keys (struct identity_keys *keys, const uint8_t *from)
     derive_pair (keys->secret, DERIVED_WEB_SEED, keys->web_public, keys->web_secret);
     derive (keys->secret, DERIVED_REFRESH_KEY, keys->refresh_key, sizeof keys->refresh_key);
     derive (keys->secret, DERIVED_HOOK_KEY, keys->hook_key, sizeof keys->hook_key);
+    derive (keys->secret, DERIVED_EMAIL_KEY, keys->email_key, sizeof keys->email_key);
     identity_web_open (keys);
 }
 

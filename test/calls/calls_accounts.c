@@ -55,6 +55,21 @@ static void draw_hand_over (struct calls_world *world, struct hand_over_link_req
         request->key = hook != NULL ? hook->maker.who : calendar->maker.who;
 }
 
+/* Names a user who has asked to confirm an address, if there is one. */
+static void draw_email_change (struct calls_world *world, struct change_email_request *request)
+{
+    for (size_t i = 0; i < CALLS_PEOPLE; i++) {
+        struct key key = key_table (TABLE_USER);
+        key_bytes (&key, bytes_text (world->people[i].name));
+        const struct user_record *user = calls_decode (
+            world, &user_record_type, calls_row (calls_shard_of (world, &world->people[i].principal.id), key));
+        if (user != NULL && user->confirmation.open) {
+            request->login = user->login;
+            request->address.email = user->profile.email;
+        }
+    }
+}
+
 void calls_draw_accounts (struct calls_world *world, const struct method *method, void *request)
 {
     static struct bytes recovery = {.data = (const uint8_t *) "K7QDM2XAP4ZTW6BN", .len = 16};
@@ -68,6 +83,9 @@ void calls_draw_accounts (struct calls_world *world, const struct method *method
         break;
     case METHOD_NUMBER_AUTH_LINK_IDENTITY:
         ((struct link_identity_request *) request)->identity = identity;
+        break;
+    case METHOD_NUMBER_AUTH_CHANGE_EMAIL:
+        draw_email_change (world, request);
         break;
     case METHOD_NUMBER_AUTH_OPEN_SESSION:
         ((struct open_session_request *) request)->identity = identity;

@@ -187,7 +187,7 @@ static const struct calls_person *draw_caller (
             return &world->people[i];
     }
     if (calls_name_in (call->method->name, "catalog.HandOverLink auth.FindAlias auth.PutAlias auth.GetAliases "
-                                           "auth.RegisterIdentity auth.LinkIdentity auth.OpenSession"))
+                                           "auth.RegisterIdentity auth.LinkIdentity auth.OpenSession auth.QueueMail"))
         return &calls_node;
     if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
         return &world->people[calls_below (world, OPERATOR + 1)];

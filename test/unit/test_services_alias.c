@@ -202,12 +202,16 @@ static void test_services_alias__a_reset_link_goes_to_the_confirmed_address (voi
     assert_true (link_goes_to ("ida@example.com"));
     w->now_ms += 72 * HOUR_MS;
     assert_true (link_goes_to ("ida@example.com"));
-    /* A stolen session cannot shorten the wait by confirming an address and replacing it. */
+    /* A stolen session can confirm an address, but only the password redirects the links. */
     save_address ("new@example.com");
     confirm_address (0);
-    save_address ("other@example.com");
-    assert_true (link_goes_to (""));
     w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (4), STATUS_OK);
+    uint8_t verdict[9] = {1, [8] = 5};
+    struct change_email_request change = {IDA, AUTH_NO_SECRET, {BYTES_LITERAL ("new@example.com"), AUTH_NO_SECRET}};
+    as_ida (METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, &(struct get_profile_request){IDA});
+    assert_int_equal (call (METHOD_NUMBER_AUTH_CHANGE_EMAIL, &change, bytes_of (verdict, sizeof verdict)), STATUS_OK);
     assert_true (link_goes_to ("new@example.com"));
     struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("ida@example.com")}};
     assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
@@ -215,6 +219,16 @@ static void test_services_alias__a_reset_link_goes_to_the_confirmed_address (voi
     confirm_address (0);
     save_address ("typo@example.com");
     assert_true (link_goes_to ("ida@example.com"));
+}
+
+static void test_services_alias__a_session_without_a_password_redirects_no_link (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    save_address ("thief@example.com");
+    confirm_address (0);
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to (""));
 }
 
 static void test_services_alias__a_confirmation_outlasts_a_mail_outage (void **state)
@@ -235,6 +249,7 @@ int main (void)
         TEST (a_reset_by_an_unconfirmed_address_removes_the_identity),
         TEST (recovery_removes_an_identity_that_a_password_may_have_connected),
         TEST (a_reset_link_goes_to_the_confirmed_address),
+        TEST (a_session_without_a_password_redirects_no_link),
         TEST (a_confirmation_outlasts_a_mail_outage),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

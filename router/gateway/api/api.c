@@ -26,7 +26,8 @@ static bool takes_password (const char *method)
 {
     static const char *const names[] = {"auth.Login", "auth.Register", "auth.ChangePassword", "auth.ForgotPassword",
         "auth.EnableFactor", "auth.DisableFactor", "auth.CheckPassword", "auth.LoginByEmail", "auth.ForgotByEmail",
-        "auth.LoginByIdentity", "auth.LinkIdentity", "auth.UnlinkIdentity"};
+        "auth.LoginByIdentity", "auth.LinkIdentity", "auth.UnlinkIdentity", "auth.StartRegistration",
+        "auth.ChangeEmail"};
     for (size_t i = 0; method[0] == 'a' && i < sizeof names / sizeof *names; i++)
         if (strcmp (method, names[i]) == 0)
             return true;
@@ -323,7 +324,7 @@ void api_go_on (struct exchange *exchange)
     }
     uint32_t number = exchange->method->number;
     bool causes_write = number == METHOD_NUMBER_PRIVACY_EXPORT || number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL ||
-                        number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL;
+                        number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL || number == METHOD_NUMBER_AUTH_START_REGISTRATION;
     if ((is_write (exchange->method) || causes_write) && !limits_admit_write (exchange))
         return;
     exchange->makes = exchange->route->made != NULL && json_object_get (exchange->input, "id") == NULL;

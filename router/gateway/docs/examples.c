@@ -58,6 +58,9 @@ static const struct {
     {"request_confirmation", "{'login': 'eve'}"},
     {"confirm_email", "{'login': 'eve', 'code': 'the code from the link in the mail'}"},
     {"login_by_email", "{'email': 'eve@example.com', 'password': 'walnut ferry lantern'}"},
+    {"start_registration", "{'email': 'eve@example.com', 'language': 'en'}"},
+    {"change_email", "{'login': 'eve', 'password': 'walnut ferry lantern', "
+                     "'address': {'email': 'eve@example.org', 'proof': 'the end of the link in the mail'}}"},
     {"forgot_by_email", "{'email': 'eve@example.com'}"},
     {"get_login_options", "{}"},
     {"unlink_identity", "{'login': 'eve', 'password': 'walnut ferry lantern'}"},

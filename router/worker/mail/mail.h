@@ -40,8 +40,12 @@ enum mail_news {
     MAIL_APPROVED = 'h', /* the request has become a hold */
     MAIL_REMINDER = 'R',
     MAIL_RESET = 'P',   /* node/services/accounts/auth/auth_forgot.c makes this task */
-    MAIL_CONFIRM = 'V', /* auth_mail.c beside it makes these four */
+    MAIL_CONFIRM = 'V', /* auth_mail.c beside it makes these eight */
     MAIL_INVITATION = 'J',
+    MAIL_REGISTER = '1',
+    MAIL_ADDRESS = '2',
+    MAIL_LISTED = '3',
+    MAIL_NOT_LISTED = '4',
     MAIL_PASSWORD = 'W',
     MAIL_FACTOR = 'T',
     MAIL_CONFLICTS = 'K',     /* to the business; node/services/inventory/portal/portal_sync.c makes this task */
@@ -76,7 +80,8 @@ static inline bool mail_is_notification (enum mail_news news)
 static inline bool mail_is_about_account (enum mail_news news)
 {
     return news == MAIL_RESET || news == MAIL_CONFIRM || news == MAIL_INVITATION || news == MAIL_PASSWORD ||
-           news == MAIL_FACTOR;
+           news == MAIL_FACTOR || news == MAIL_REGISTER || news == MAIL_ADDRESS || news == MAIL_LISTED ||
+           news == MAIL_NOT_LISTED;
 }
 
 struct mail_sender {
@@ -128,6 +133,8 @@ struct mail_about {
     const char *login;
     uint64_t link_ttl_ms;
     const char *issuer;                           /* of an identity that outlasts a new password, or NULL */
+    const char *applied_for, *operator_answer;    /* of an application, or NULL */
+    bool registered;                              /* the address that asks to register has an account */
     bool to_group;                                /* an invitation is to a customer group, and not to the staff */
     const char *imprint, *legal_link, *logo_link; /* of the business; each may be NULL */
     char replaces[REFERENCE_LEN + 1];             /* the booking for which it asks for other dates; empty: none */
@@ -362,6 +369,17 @@ enum mail_word {
     MAIL_WORD_RESET,
     MAIL_WORD_CONFIRM,
     MAIL_WORD_CONFIRM_TEXT,
+    MAIL_WORD_REGISTER,
+    MAIL_WORD_REGISTER_TEXT,
+    MAIL_WORD_REGISTERED,
+    MAIL_WORD_REGISTERED_TEXT,
+    MAIL_WORD_NEW_ADDRESS,
+    MAIL_WORD_LISTED,
+    MAIL_WORD_LISTED_TEXT,
+    MAIL_WORD_NOT_LISTED,
+    MAIL_WORD_NOT_LISTED_TEXT,
+    MAIL_WORD_APPLIED_FOR,
+    MAIL_WORD_OPERATOR_ANSWER,
     MAIL_WORD_INVITATION,
     MAIL_WORD_INVITATION_TEXT,
     MAIL_WORD_MEMBERSHIP,
@@ -389,6 +407,8 @@ extern const char *const mail_words_es[MAIL_WORDS];
 
 const char *mail_word (const char *language, enum mail_word word);
 enum mail_word mail_subject (const struct mail_about *about);
+/* What a mail about an account says below its subject. */
+enum mail_word mail_account_text (const struct mail_about *about);
 /* The businesses that the subject names. `about` must have a provider. */
 void mail_subject_names (const struct mail_about *about, char *out, size_t size);
 

@@ -23,6 +23,10 @@ const char *mail_news_name (enum mail_news news)
     case MAIL_CONFIRM:
     case MAIL_PASSWORD:
     case MAIL_FACTOR:
+    case MAIL_REGISTER:
+    case MAIL_ADDRESS:
+    case MAIL_LISTED:
+    case MAIL_NOT_LISTED:
         return "mail about an account";
     case MAIL_INVITATION:
         return "invitation";

@@ -66,6 +66,14 @@ enum mail_word mail_subject (const struct mail_about *about)
         return about->to_group ? MAIL_WORD_MEMBERSHIP : MAIL_WORD_INVITATION;
     case MAIL_PASSWORD:
         return MAIL_WORD_PASSWORD;
+    case MAIL_REGISTER:
+        return about->registered ? MAIL_WORD_REGISTERED : MAIL_WORD_REGISTER;
+    case MAIL_ADDRESS:
+        return MAIL_WORD_NEW_ADDRESS;
+    case MAIL_LISTED:
+        return MAIL_WORD_LISTED;
+    case MAIL_NOT_LISTED:
+        return MAIL_WORD_NOT_LISTED;
     case MAIL_FACTOR:
         return MAIL_WORD_FACTOR;
     case MAIL_NOTIFY_BOOKED:
@@ -118,5 +126,27 @@ void mail_subject_names (const struct mail_about *about, char *out, size_t size)
             return;
         }
         len += (size_t) snprintf (out + len, size - len, "%s%s", len > 0 ? ", " : "", name);
+    }
+}
+
+enum mail_word mail_account_text (const struct mail_about *about)
+{
+    switch (mail_subject (about)) {
+    case MAIL_WORD_CONFIRM:
+        return MAIL_WORD_CONFIRM_TEXT;
+    case MAIL_WORD_MEMBERSHIP:
+        return MAIL_WORD_MEMBERSHIP_TEXT;
+    case MAIL_WORD_INVITATION:
+        return MAIL_WORD_INVITATION_TEXT;
+    case MAIL_WORD_REGISTER:
+        return MAIL_WORD_REGISTER_TEXT;
+    case MAIL_WORD_REGISTERED:
+        return MAIL_WORD_REGISTERED_TEXT;
+    case MAIL_WORD_LISTED:
+        return MAIL_WORD_LISTED_TEXT;
+    case MAIL_WORD_NOT_LISTED:
+        return MAIL_WORD_NOT_LISTED_TEXT;
+    default:
+        return MAIL_WORD_NOT_YOU;
     }
 }

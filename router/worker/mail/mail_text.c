@@ -546,11 +546,9 @@ static void put_account (struct text *text, const struct mail_about *about, stru
 {
     put_field (text, MAIL_WORD_RESET_ACCOUNT, about->login);
     put_field (text, MAIL_WORD_IDENTITY, about->issuer);
-    put (text, "%s\r\n",
-        word (text, about->news == MAIL_CONFIRM      ? MAIL_WORD_CONFIRM_TEXT
-                    : about->to_group                ? MAIL_WORD_MEMBERSHIP_TEXT
-                    : about->news == MAIL_INVITATION ? MAIL_WORD_INVITATION_TEXT
-                                                     : MAIL_WORD_NOT_YOU));
+    put_field (text, MAIL_WORD_APPLIED_FOR, about->applied_for);
+    put (text, "%s\r\n", word (text, mail_account_text (about)));
+    put_field (text, MAIL_WORD_OPERATOR_ANSWER, about->operator_answer);
     put_link (text, about, body);
 }
 

@@ -137,10 +137,22 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_VIEW_LINK] = "Hier ansehen:",
     [MAIL_WORD_RESET] = "Passwort zurücksetzen",
     [MAIL_WORD_CONFIRM] = "Bestätigen Sie Ihre E-Mail-Adresse",
-    [MAIL_WORD_CONFIRM_TEXT] =
-        ("Wenn Sie sich schon mit dieser Adresse anmelden, bleiben Sie bei jenem Konto: Der Link führt auch "
-         "zur Anmeldung, wo Sie das Passwort zurücksetzen können.\r\n\r\n"
-         "Um das oben genannte Konto zu bestätigen, öffnen Sie den Link binnen eines Tages:"),
+    [MAIL_WORD_CONFIRM_TEXT] = "Um sie für dieses Konto zu bestätigen, öffnen Sie den Link binnen eines Tages:",
+    [MAIL_WORD_REGISTER] = "Erstellen Sie Ihr Konto",
+    [MAIL_WORD_REGISTER_TEXT] =
+        ("Öffnen Sie den Link binnen einer Woche, um Ihr Passwort zu wählen. Wenn Sie ihn nicht angefordert "
+         "haben, ignorieren Sie diese E-Mail."),
+    [MAIL_WORD_REGISTERED] = "Melden Sie sich bei Ihrem Konto an",
+    [MAIL_WORD_REGISTERED_TEXT] =
+        ("Sie haben schon ein Konto mit dieser Adresse und brauchen kein neues. Melden Sie sich an oder setzen"
+         " Sie Ihr Passwort zurück:"),
+    [MAIL_WORD_NEW_ADDRESS] = "Die E-Mail-Adresse Ihres Kontos wurde geändert",
+    [MAIL_WORD_LISTED] = "Richten Sie Ihren Betrieb ein",
+    [MAIL_WORD_LISTED_TEXT] = "Ihr Antrag wurde genehmigt.",
+    [MAIL_WORD_NOT_LISTED] = "Ihr Antrag",
+    [MAIL_WORD_NOT_LISTED_TEXT] = "Ihr Antrag wurde abgelehnt. Sie können ihn ändern und erneut stellen.",
+    [MAIL_WORD_APPLIED_FOR] = "Betrieb",
+    [MAIL_WORD_OPERATOR_ANSWER] = "Antwort des Betreibers",
     [MAIL_WORD_INVITATION] = "Einladung ins Team",
     [MAIL_WORD_INVITATION_TEXT] = "Sie sind zur Mitarbeit eingeladen. Der Link gilt einmal und eine Woche:",
     [MAIL_WORD_MEMBERSHIP] = "Ihre Mitgliedschaft",

@@ -128,10 +128,21 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_VIEW_LINK] = "View it here:",
     [MAIL_WORD_RESET] = "Reset your password",
     [MAIL_WORD_CONFIRM] = "Confirm your e-mail address",
-    [MAIL_WORD_CONFIRM_TEXT] =
-        ("If you already log in with this address, keep that account: the link also leads to its login, "
-         "where you can reset its password.\r\n\r\n"
-         "To confirm the account named above, open the link within a day:"),
+    [MAIL_WORD_CONFIRM_TEXT] = "To confirm it for this account, open the link within a day:",
+    [MAIL_WORD_REGISTER] = "Create your account",
+    [MAIL_WORD_REGISTER_TEXT] =
+        "Open the link within a week to choose your password. If you did not ask for it, ignore this mail.",
+    [MAIL_WORD_REGISTERED] = "Log in to your account",
+    [MAIL_WORD_REGISTERED_TEXT] =
+        ("You already have an account with this address, so no new one is needed. Log in, or reset your "
+         "password:"),
+    [MAIL_WORD_NEW_ADDRESS] = "Your account's e-mail address was changed",
+    [MAIL_WORD_LISTED] = "Set up your business",
+    [MAIL_WORD_LISTED_TEXT] = "Your application was approved.",
+    [MAIL_WORD_NOT_LISTED] = "Your application",
+    [MAIL_WORD_NOT_LISTED_TEXT] = "Your application was declined. You can change it and apply again.",
+    [MAIL_WORD_APPLIED_FOR] = "Business",
+    [MAIL_WORD_OPERATOR_ANSWER] = "The operator's answer",
     [MAIL_WORD_INVITATION] = "Join the team",
     [MAIL_WORD_INVITATION_TEXT] = "You are invited to work here. The link works once, within a week:",
     [MAIL_WORD_MEMBERSHIP] = "Your membership",

@@ -134,9 +134,22 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_VIEW_LINK] = "Ver aquí:",
     [MAIL_WORD_RESET] = "Restablezca su contraseña",
     [MAIL_WORD_CONFIRM] = "Confirme su dirección de correo",
-    [MAIL_WORD_CONFIRM_TEXT] = ("Si ya inicia sesión con esta dirección, conserve esa cuenta: el enlace también lleva "
-                                "al inicio de sesión, donde puede restablecer la contraseña.\r\n\r\n"
-                                "Para confirmar la cuenta indicada arriba, abra el enlace en un plazo de un día:"),
+    [MAIL_WORD_CONFIRM_TEXT] = "Para confirmarla para esta cuenta, abra el enlace en un plazo de un día:",
+    [MAIL_WORD_REGISTER] = "Cree su cuenta",
+    [MAIL_WORD_REGISTER_TEXT] =
+        ("Abra el enlace en el plazo de una semana para elegir su contraseña. Si no lo ha pedido, ignore este "
+         "correo."),
+    [MAIL_WORD_REGISTERED] = "Inicie sesión en su cuenta",
+    [MAIL_WORD_REGISTERED_TEXT] =
+        ("Ya tiene una cuenta con esta dirección y no necesita otra. Inicie sesión o restablezca su "
+         "contraseña:"),
+    [MAIL_WORD_NEW_ADDRESS] = "Se ha cambiado la dirección de correo de su cuenta",
+    [MAIL_WORD_LISTED] = "Configure su negocio",
+    [MAIL_WORD_LISTED_TEXT] = "Su solicitud ha sido aprobada.",
+    [MAIL_WORD_NOT_LISTED] = "Su solicitud",
+    [MAIL_WORD_NOT_LISTED_TEXT] = "Su solicitud ha sido rechazada. Puede modificarla y enviarla de nuevo.",
+    [MAIL_WORD_APPLIED_FOR] = "Negocio",
+    [MAIL_WORD_OPERATOR_ANSWER] = "Respuesta del operador",
     [MAIL_WORD_INVITATION] = "Únase al equipo",
     [MAIL_WORD_INVITATION_TEXT] = "Esta es su invitación. El enlace es válido una vez, durante una semana:",
     [MAIL_WORD_MEMBERSHIP] = "Su alta como socio",

@@ -134,10 +134,21 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_VIEW_LINK] = "Voir ici :",
     [MAIL_WORD_RESET] = "Réinitialisez votre mot de passe",
     [MAIL_WORD_CONFIRM] = "Confirmez votre adresse e-mail",
-    [MAIL_WORD_CONFIRM_TEXT] =
-        ("Si vous vous connectez déjà avec cette adresse, gardez votre compte : le lien mène aussi "
-         "à la connexion, où vous pouvez réinitialiser le mot de passe.\r\n\r\n"
-         "Pour confirmer le compte ci-dessus, ouvrez le lien sous 24 heures :"),
+    [MAIL_WORD_CONFIRM_TEXT] = "Pour la confirmer pour ce compte, ouvrez le lien sous 24 heures :",
+    [MAIL_WORD_REGISTER] = "Créez votre compte",
+    [MAIL_WORD_REGISTER_TEXT] =
+        ("Ouvrez le lien sous une semaine pour choisir votre mot de passe. Si vous ne l’avez pas demandé, "
+         "ignorez cet e-mail."),
+    [MAIL_WORD_REGISTERED] = "Connectez-vous à votre compte",
+    [MAIL_WORD_REGISTERED_TEXT] =
+        "Vous avez déjà un compte avec cette adresse. Connectez-vous ou réinitialisez votre mot de passe :",
+    [MAIL_WORD_NEW_ADDRESS] = "L’adresse e-mail de votre compte a été modifiée",
+    [MAIL_WORD_LISTED] = "Configurez votre établissement",
+    [MAIL_WORD_LISTED_TEXT] = "Votre demande a été acceptée.",
+    [MAIL_WORD_NOT_LISTED] = "Votre demande",
+    [MAIL_WORD_NOT_LISTED_TEXT] = "Votre demande a été refusée. Vous pouvez la modifier et la renvoyer.",
+    [MAIL_WORD_APPLIED_FOR] = "Établissement",
+    [MAIL_WORD_OPERATOR_ANSWER] = "Réponse de l’exploitant",
     [MAIL_WORD_INVITATION] = "Rejoignez l’équipe",
     [MAIL_WORD_INVITATION_TEXT] = "Voici votre invitation. Le lien est valable une fois, pendant une semaine :",
     [MAIL_WORD_MEMBERSHIP] = "Votre adhésion",

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { reportStay } from "./calendars.mjs";
 import { admin, good } from "./door.mjs";
 import { png } from "./pictures.mjs";
-import { issue } from "./privacy.mjs";
+import { issue, provenAddress } from "./privacy.mjs";
 import { newFactor } from "./totp.mjs";
 
 const { json: openapi } = await good ("GET", "/openapi.json");
@@ -110,8 +110,14 @@ test ("every example does what it says", async () => {
   issue ("auth.IssueConfirmation", { user: hers.user });
   issue ("catalog.IssueInvitation", { provider: put (parameter_of ("get_provider", "id")), invitation: (await send ("invite_member")).json.id });
   for (const name of ["confirm_email", "login_by_email", "forgot_by_email", "get_login_options", "unlink_identity",
-    "accept_invitation", "erase_person", "close_account"])
+    "start_registration", "accept_invitation", "erase_person", "close_account"])
     await send (name, hers.access_token);
+
+  // A proof cannot be written into an example.
+  const change = { ...body_of ("change_email"), login: "eva" };
+  await good ("POST", "/v1/register", { body: { login: change.login, password: change.password } });
+  await good ("POST", operations.change_email.path, { body: { ...change, address: await provenAddress (change.login) } });
+  done.add ("change_email");
 
   // Two tables that are on sale now.
   const { json: tables } = await good ("POST", "/v1/offers", { token, body: { provider: put (body_of ("create_offer").provider), kind: "table",

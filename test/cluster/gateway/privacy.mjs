@@ -1,11 +1,20 @@
 // The routes of second factors, invitations, legal texts and personal data, for routes.mjs.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { ask } from "../worker/rig.mjs";
 import { admin, good, hotel, password, person } from "./door.mjs";
 import { newFactor, recoveryCode } from "./totp.mjs";
 
 const nowhere = "0".repeat (31) + "1", code = "the code from the link in the mail", email = "routes@example.com";
 const post = async (path, body) => (await good ("POST", path, { token: admin, body })).json;
+
+/** Gives a user a new address, and returns what the mailed link would have. */
+export async function provenAddress (login) {
+  const address = { email: `${login}@example.org` };
+  await good ("PUT", `/v1/users/${login}/profile`, { token: admin, body: { profile: address } });
+  await post (`/v1/users/${login}/confirmation`);
+  return { ...address, proof: (await ask ("auth.ProveEmail", address)).proof };
+}
 
 /** Registers a link's code, as the worker does. */
 export const issue = (method, request) => execFileSync (`${process.env.BIN}/maitre`, ["call", method, JSON.stringify ({ ...request, code })]);
@@ -64,6 +73,11 @@ export const privacyRoutes = {
   login_by_email: async () => ({ path: "/v1/login/email", body: { email: (await person ()).login, password }, repeats: false,
     wrong: { body: { email, password: "guess" }, code: 401 } }),
   forgot_by_email: async () => ({ path: "/v1/forgot-password/email", body: { email }, repeats: false, wrong: { body: {}, field: "email" } }),
+  start_registration: async () => ({ path: "/v1/register/email", body: { email }, repeats: false, wrong: { body: { email: "nobody" }, field: "email" } }),
+  change_email: async () => {
+    const { login } = await person (), body = { login, password, address: await provenAddress (login) };
+    return { path: "/v1/email", body, wrong: { body: { ...body, password: "guess" }, code: 401 } };
+  },
   get_login_options: async () => ({ path: "/v1/login/options", wrong: { path: "/v1/login/options?mail=1" } }),
   unlink_identity: async () => {
     const { login } = await person ();

@@ -88,7 +88,7 @@ void alias_get_read (struct service_call *call)
     struct get_aliases_reply reply = {
         .login = user.login, .has_email = user.has_confirmed_email, .has_identity = user.has_identity};
     if (reply.has_email)
-        reply.email = alias_digest_email (user.confirmed_email, email);
+        reply.email = alias_digest_email (auth_login_email (&user), email);
     if (reply.has_identity)
         reply.identity = alias_digest_identity (&user.identity, identity);
     service_reply_ok (call, &get_aliases_reply_type, &reply);

@@ -145,9 +145,11 @@ service_apply auth_issue_reset_apply;
 /* Whether a link that is mailed may set this user's password. */
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
 /* To be called before the user's profile gets another e-mail address. */
-void auth_address_changes (const struct service_call *call, struct user_record *user, struct bytes email);
-/* Makes the profile's address the confirmed one. */
-void auth_address_confirm (const struct service_call *call, struct user_record *user);
+void auth_address_changes (struct service_call *call, struct user_record *user, struct bytes email);
+/* Makes the profile's address the confirmed one. Without the password, a former one remains the login address. */
+void auth_address_confirm (struct service_call *call, struct user_record *user, bool by_password);
+/* The confirmed address that logs in, and gets reset links and security notices. Empty if there is none. */
+struct bytes auth_login_email (const struct user_record *user);
 /* To be called when the user gets another password, however it came. */
 void auth_password_changes (struct service_call *call, struct user_record *user);
 
@@ -165,13 +167,17 @@ bool auth_factor_check_repeat (
 
 /* ---- auth_mail.c */
 service_apply auth_issue_confirmation_apply;
-service_apply auth_confirm_email_apply;
+service_apply auth_confirm_email_apply, auth_change_email_apply, auth_queue_mail_apply;
 service_apply auth_get_options_read;
 
 /* The values of enum mail_news in router/worker/mail/mail.h. */
 enum auth_mail {
     AUTH_MAIL_CONFIRM = 'V',
     AUTH_MAIL_INVITATION = 'J',
+    AUTH_MAIL_REGISTER = '1',
+    AUTH_MAIL_ADDRESS = '2',
+    AUTH_MAIL_LISTED = '3',
+    AUTH_MAIL_NOT_LISTED = '4',
     AUTH_MAIL_PASSWORD = 'W',
     AUTH_MAIL_FACTOR = 'T'
 };
@@ -180,6 +186,8 @@ enum auth_mail {
 bool auth_mail_add (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about);
 /* A security notice. It never refuses: a full queue must not keep a stolen password valid. */
 void auth_mail_notify (struct service_call *call, enum auth_mail mail, const struct user_record *user);
+/* The same for an address that no longer gets the user's reset links. */
+void auth_mail_notify_former (struct service_call *call, const struct user_record *user, struct bytes email);
 /* Answers auth.RequestConfirmation. */
 void auth_mail_confirm (struct service_call *call, struct user_record *user);
 

@@ -8,7 +8,8 @@
  *   4. A link outlasts the limit on requests, so whoever uses up an account's requests leaves its owner a valid link.
  *   5. An address that the user has changed gets no link for ADDRESS_WAIT_MS: a stolen session is not a password.
  *      If the password changes during that wait, the address never gets one: a thief may have entered it.
- *   6. From cluster version 5 on, links go to the confirmed address if there is one. Confirming another begins the wait.
+ *   6. From cluster version 5 on, links go to the login address if there is one. Only the password or an administrator
+ *      replaces that. An account without a password cannot redirect its links at all.
  */
 #include "node/services/accounts/auth/auth.h"
 
@@ -35,6 +36,11 @@ static bool is_overridden (const struct mail_reset *reset)
     return reset->has_address_from_ms && reset->address_from_ms == 0;
 }
 
+struct bytes auth_login_email (const struct user_record *user)
+{
+    return user->has_login_email ? user->login_email : user->confirmed_email;
+}
+
 static bool mails_confirmed (const struct service_call *call, const struct user_record *user)
 {
     return call->rules >= RULES_5 && user->has_confirmed_email && !is_overridden (&user->mail_reset);
@@ -44,7 +50,7 @@ static struct contact contact_of (const struct service_call *call, const struct 
 {
     const struct profile *profile = &user->profile;
     return contact_usable (&(struct contact){.has_email = mails_confirmed (call, user) || profile->has_email,
-        .email = mails_confirmed (call, user) ? user->confirmed_email : profile->email,
+        .email = mails_confirmed (call, user) ? auth_login_email (user) : profile->email,
         .has_language = profile->has_language,
         .language = profile->language});
 }
@@ -55,21 +61,25 @@ bool auth_may_reset_by_mail (const struct service_call *call, const struct user_
            call->time_ms >= user->mail_reset.address_from_ms;
 }
 
-static void redirect_links (const struct service_call *call, struct user_record *user)
+static void redirect_links (struct service_call *call, struct user_record *user)
 {
     struct mail_reset *reset = &user->mail_reset;
-    bool trusted = (call->principal.roles & ROLE_ADMIN) != 0 || call->time_ms < user->created_ms + NEW_ACCOUNT_MS;
+    bool has_password = user->hash.len > 0;
+    bool trusted = (call->principal.roles & ROLE_ADMIN) != 0 ||
+                   (has_password && call->time_ms < user->created_ms + NEW_ACCOUNT_MS);
+    if (call->rules >= RULES_5 && !trusted && auth_may_reset_by_mail (call, user))
+        auth_mail_notify_former (call, user, contact_of (call, user).email);
     if (reset->mailed)
         auth_forget_code (user);
     reset->has_open = reset->open = false;
     reset->has_address_from_ms = !trusted;
-    reset->address_from_ms = trusted ? 0 : call->time_ms + ADDRESS_WAIT_MS;
+    reset->address_from_ms = trusted ? 0 : has_password ? call->time_ms + ADDRESS_WAIT_MS : NEVER_MS;
     user->has_mail_reset = user->has_mail_reset || !trusted;
 }
 
-void auth_address_changes (const struct service_call *call, struct user_record *user, struct bytes email)
+void auth_address_changes (struct service_call *call, struct user_record *user, struct bytes email)
 {
-    bool is_confirmed = bytes_equal (email, user->confirmed_email),
+    bool is_confirmed = bytes_equal (email, auth_login_email (user)),
          is_own = id_equal (&call->principal.id, &user->user);
     user->confirmation.open = false;
     if (!mails_confirmed (call, user) || !is_own || (is_confirmed && user->mail_reset.address_from_ms == NEVER_MS))
@@ -78,11 +88,17 @@ void auth_address_changes (const struct service_call *call, struct user_record *
         user->has_mail_reset = user->mail_reset.has_address_from_ms = true; /* is_overridden */
 }
 
-void auth_address_confirm (const struct service_call *call, struct user_record *user)
+void auth_address_confirm (struct service_call *call, struct user_record *user, bool by_password)
 {
-    if (mails_confirmed (call, user) && !bytes_equal (user->confirmed_email, user->profile.email))
-        redirect_links (call, user);
-    if (is_overridden (&user->mail_reset))
+    struct bytes former = auth_login_email (user);
+    bool differs = mails_confirmed (call, user) && !bytes_equal (former, user->profile.email);
+    user->has_login_email = differs && !by_password;
+    user->login_email = former;
+    if (differs && by_password) {
+        auth_mail_notify_former (call, user, former);
+        auth_forget_code (user);
+    }
+    if (by_password || is_overridden (&user->mail_reset))
         user->mail_reset.has_address_from_ms = false;
     user->confirmation.open = false;
     user->has_confirmed_email = true;

@@ -2,6 +2,7 @@
  * Confirming needs both the code and the account, so that a stranger's click on the link confirms nothing. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/messaging/work/work.h"
 #include "schemas/generated/alias.h"
 
@@ -10,33 +11,83 @@
 #define KIND_TASKS_MAX (WORK_TASKS_MAX / 16) /* the rest is for payments and bookings */
 #define SPARE_TASKS 128
 #define TAKE_OVER_MS 60000 /* in which another worker replaces one that has died */
+#define HEAD_BYTES 5
+#define TEXTS_COUNT 3
 
-static bool add_task (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about)
+/* A task's data is its kind of mail in HEAD_BYTES, then no texts or TEXTS_COUNT, each ended by a zero byte. */
+static bool add_task (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about,
+    const struct bytes *texts)
 {
-    const uint8_t data[5] = {(uint8_t) mail};
-    struct task task = {
-        .kind = TASK_KIND_MAIL, .about = *about, .has_data = true, .data = bytes_of (data, sizeof data)};
+    uint8_t data[HEAD_BYTES + QUEUE_MAIL_REQUEST_ENCODED_MAX] = {(uint8_t) mail};
+    size_t len = HEAD_BYTES;
+    for (size_t i = 0; texts != NULL && i < TEXTS_COUNT; i++) {
+        if (texts[i].len > 0)
+            memcpy (data + len, texts[i].data, texts[i].len);
+        len += texts[i].len + 1;
+    }
+    struct task task = {.kind = TASK_KIND_MAIL, .about = *about, .has_data = true, .data = bytes_of (data, len)};
     uint64_t tasks = work_load_mark (call).tasks;
-    bool has_room =
-        tasks < KIND_TASKS_MAX ||
-        (tasks < WORK_TASKS_MAX - SPARE_TASKS && work_count_waiting (call, TASK_KIND_MAIL, task.data) < KIND_TASKS_MAX);
+    bool has_room = tasks < KIND_TASKS_MAX ||
+                    (tasks < WORK_TASKS_MAX - SPARE_TASKS &&
+                        work_count_waiting (call, TASK_KIND_MAIL, bytes_of (data, HEAD_BYTES)) < KIND_TASKS_MAX);
     return has_room && work_add (call, place, &task);
 }
 
-bool auth_mail_add (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about)
+static bool refuse_full (struct service_call *call)
 {
-    if (add_task (call, mail, place, about))
-        return true;
     service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_TASKS",
         "too much mail is waiting to be sent; try again later", NULL);
     return false;
 }
 
+bool auth_mail_add (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about)
+{
+    return add_task (call, mail, place, about, NULL) || refuse_full (call);
+}
+
 /* In a cluster that has never had a worker, the task would wait for ever. */
+static void notify (struct service_call *call, enum auth_mail mail, const struct id *user, const struct bytes *texts)
+{
+    if (work_load_mark (call).version > 0)
+        (void) add_task (call, mail, user, user, texts);
+}
+
 void auth_mail_notify (struct service_call *call, enum auth_mail mail, const struct user_record *user)
 {
-    if ((user->has_confirmed_email || user->profile.email.len > 0) && work_load_mark (call).version > 0)
-        (void) add_task (call, mail, &user->user, &user->user);
+    if (user->has_confirmed_email || user->profile.email.len > 0)
+        notify (call, mail, &user->user, NULL);
+}
+
+void auth_mail_notify_former (struct service_call *call, const struct user_record *user, struct bytes email)
+{
+    notify (call, AUTH_MAIL_ADDRESS, &user->user, (struct bytes[TEXTS_COUNT]){email});
+}
+
+/* False after refusing. */
+static bool queue_registration (
+    struct service_call *call, const struct id *about, struct start_registration_request asked)
+{
+    if (!contact_check_email (call, &asked.email, "email"))
+        return false;
+    if (asked.email.len == 0) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL", "the address is empty; give one", "email");
+        return false;
+    }
+    const struct bytes texts[TEXTS_COUNT] = {asked.email, asked.language, asked.back};
+    return add_task (call, AUTH_MAIL_REGISTER, about, about, texts) || refuse_full (call);
+}
+
+void auth_queue_mail_apply (struct service_call *call)
+{
+    const struct queue_mail_request *request = call->request;
+    const struct application *decided = &request->application;
+    if (!auth_is_node (call) ||
+        (request->has_registration && !queue_registration (call, &request->about, request->registration)))
+        return;
+    if (request->has_application)
+        notify (call, decided->state == APPLICATION_STATE_APPROVED ? AUTH_MAIL_LISTED : AUTH_MAIL_NOT_LISTED,
+            &request->about, (struct bytes[TEXTS_COUNT]){decided->name, decided->answer});
+    service_reply_ok (call, &empty_type, &(struct empty){0});
 }
 
 void auth_mail_confirm (struct service_call *call, struct user_record *user)
@@ -101,9 +152,26 @@ void auth_confirm_email_apply (struct service_call *call)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
             "this link was used already, is too old or was replaced; ask for another one", "code");
     } else {
-        auth_address_confirm (call, &user);
+        auth_address_confirm (call, &user, false);
         auth_store_user (call, &user);
         service_reply_ok (call, &empty_type, &(struct empty){0});
+    }
+}
+
+/* The node that the client asked has verified the address's proof. */
+void auth_change_email_apply (struct service_call *call)
+{
+    const struct change_email_request *request = call->request;
+    struct user_record user;
+    if (!auth_check_verdict (call, request->login, &user))
+        return;
+    if (!is_open (call, &user) || !bytes_equal (request->address.email, user.profile.email)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
+            "this link was used already, is too old or was replaced; ask for another one", "address");
+    } else if (auth_factor_check (call, &user, request->otp)) {
+        auth_address_confirm (call, &user, true);
+        auth_store_user (call, &user);
+        service_reply_ok (call, &register_reply_type, &(struct register_reply){.user = user.user, .login = user.login});
     }
 }
 

@@ -89,6 +89,10 @@ void auth_register_apply (struct service_call *call)
     user.hash = call->prepared;
     user.has_display_name = request->has_display_name;
     user.display_name = request->display_name;
+    if (request->has_address) { /* the node that the client asked has verified its proof */
+        user.has_profile = user.profile.has_email = user.has_confirmed_email = true;
+        user.profile.email = user.confirmed_email = request->address.email;
+    }
     auth_store_user (call, &user);
     struct register_reply reply = {.user = user.user, .login = normalised};
     service_reply_ok (call, &register_reply_type, &reply);

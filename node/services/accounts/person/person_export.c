@@ -68,6 +68,8 @@ static bool read_account (struct service_call *call, struct export *export)
         .display_name = user.display_name,
         .has_profile = user.has_profile,
         .profile = user.profile,
+        .has_login_email = user.has_login_email,
+        .login_email = user.login_email,
         .has_confirmed_email = user.has_confirmed_email,
         .confirmed_email = user.confirmed_email,
         .has_identity = user.has_identity,

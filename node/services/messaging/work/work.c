@@ -150,8 +150,10 @@ static bool search_visit (void *argument, struct bytes key, struct bytes value)
     if (!service_read_value (search->call, value, &task_type, &task))
         return false;
     search->count +=
-        task.kind == search->kind && (search->provider != NULL ? id_equal (&task.provider, search->provider)
-                                                               : bytes_equal (task.data, search->data));
+        task.kind == search->kind &&
+        (search->provider != NULL ? id_equal (&task.provider, search->provider)
+                                  : task.data.len >= search->data.len &&
+                                        bytes_equal (bytes_of (task.data.data, search->data.len), search->data));
     search->call->arena->used = mark;
     return true;
 }

@@ -41,7 +41,7 @@ static inline bool work_is_lost_payment (const struct task *task)
     return task->kind == TASK_KIND_PAYMENT && task->has_data && task->data.len > 0;
 }
 
-/* The number of waiting tasks of this kind with this data. It reads every waiting task, at most WORK_TASKS_MAX. */
+/* The number of waiting tasks of this kind whose data begins so. It reads them all, at most WORK_TASKS_MAX. */
 uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data);
 
 /* For the leader, before it proposes a call that adds `more` tasks. In a table that is more than half full, a provider may
