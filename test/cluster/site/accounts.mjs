@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { call } from "../gateway/door.mjs";
 import { newFactor, recoveryCode } from "../gateway/totp.mjs";
-import { ask } from "../worker/rig.mjs";
+import { ask, until } from "../worker/rig.mjs";
 import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
 import { enter, follow, hotel, press, see, stay, withMail } from "./owner_helpers.mjs";
 
@@ -26,6 +26,11 @@ async function withAddress (email, { confirmed }) {
   await ask ("auth.IssueConfirmation", { user: user.id, code });
   await api ("POST", `/v1/users/${user.login}/confirm`, { code }, user.token);
   return user;
+}
+
+async function withLoginAddress (email) {
+  const { proof } = await ask ("auth.ProveEmail", { email });
+  return (await api ("POST", "/v1/register", { login: unique ("ann"), password, address: { email, proof } })).login;
 }
 
 async function register (page, name, email) {
@@ -99,20 +104,37 @@ task ("N3: without mail, register and log in, and no page promises a link", asyn
   await club.getByRole ("rowheader", { name: "Ann Daly" }).waitFor ();
 });
 
-task ("N3: register, confirm on another device, log in and reset the password by address", () => withMail (async mailTo => {
-  const email = newAddress (), page = await visit ("/register?back=/account", { viewport: phone });
+async function askToRegister (email) {
+  const page = await visit ("/register?back=/account", { viewport: phone });
+  await enter (page, { "E-mail": email });
+  await press (page, "Send me a link");
+  await see (page, `To continue, open the link that we have sent to ${email}.`);
+  return page;
+}
+
+async function finishRegistering (page, name) {
+  await enter (page, { Name: name, Password: password });
+  await press (page, "Create my account");
+}
+
+task ("N3: register by a mailed link, log in and reset the password by address", () => withMail (async mailTo => {
+  const email = newAddress (), page = await askToRegister (email);
   await checkPage (page, "accounts-register");
-  await register (page, "Zoë Okri", email);
-  await see (page, /is not confirmed yet. You log in as zoe\.okri\.\d+/);
-  await checkPage (page, "accounts-unconfirmed");
+  await press (page, "Send the link again");
+  const [link] = (await mailTo (email, "Create your account")).links, proof = link.split ("/").at (-1);
+  for (const address of [{ email: newAddress (), proof }, { email, proof: `1${proof.slice (1)}` }, { email, proof: "-" }])
+    assert.equal ((await post ("/v1/register", { login: unique ("eve"), password, address })).reason, "BAD_CODE");
+  const tab = await page.context ().newPage ();
+  await tab.goto (link);
+  await finishRegistering (tab, "Zoë Okri");
+  await see (tab, `${email} is confirmed.`);
+  await page.evaluate (() => dispatchEvent (new Event ("focus"))); // headless tabs never lose it
+  await see (page, "Your details");
+  const twice = await visit (link);
+  await finishRegistering (twice, "Zoë Again");
+  await see (twice, "You already have an account with this address.");
+  assert.equal ((await api ("GET", `/v1/users?text=${email}`)).users.length, 1);
   const laptop = await visit ("/login?back=/account");
-  await logIn (laptop, email);
-  await see (laptop, "A new address works once you have opened the link");
-  const tablet = await visit ((await mailTo (email, "Confirm your e-mail address")).links[0]);
-  await enter (tablet, { Password: password });
-  await press (tablet, "Log in");
-  await press (tablet, "Confirm my address");
-  await see (tablet, `${email} is confirmed.`);
   await logIn (laptop, email);
   await see (laptop, "Zoë Okri");
   const forgetful = await visit ("/reset");
@@ -127,29 +149,95 @@ task ("N3: register, confirm on another device, log in and reset the password by
   assert.match (await byEmail (email, other), /^zoe/);
 }));
 
-task ("N3: whoever registers an address again is led to their account, and a changed address gets its link", () => withMail (async mailTo => {
-  const user = await account (), email = newAddress (), first = await visit ("/account", { user });
-  await enter (first, { "E-mail": email });
-  await press (first, "Save my details");
-  await first.goto ((await mailTo (email, "Confirm")).links[0]);
-  await press (first, "Confirm my address");
-  await see (first, `${email} is confirmed.`);
-  const again = email.replace ("ann", "Ann"), page = await visit ("/register", { viewport: phone });
-  await see (page, "If it already belongs to an account");
-  await register (page, "Ann Daly", again);
-  const { text, links: [link] } = await mailTo (again, "Confirm");
-  assert.match (text, /If you already log in with this address/);
-  await page.goto (link);
-  for (const [name, device] of Object.entries ({ same: page, other: await visit (link) })) {
-    await see (device, "Then keep that account.");
-    await checkPage (device, `accounts-again-${name}`);
-    await press (device, "Log in to my existing account");
-    await device.waitForURL ("/login");
-    await logIn (device, email);
-    await device.waitForURL ("/");
-    assert.equal ((await (await device.request.get ("/v1/session")).json ()).login, user.login);
-  }
+task ("N3: whoever registers an address again is led to their account", () => withMail (async mailTo => {
+  const email = newAddress (), again = email.replace ("ann", "Ann");
+  await withLoginAddress (email);
+  const page = await askToRegister (again), { text, links } = await mailTo (again, "Log in to your account");
+  assert.match (text, /You already have an account/);
+  await page.goto (links[0]);
+  await enter (page, { Password: password });
+  await press (page, "Log in");
+  await see (page, `${email} is confirmed.`);
 }));
+
+task ("N3: a new login address needs the password and the second factor, and the old one is told", () => withMail (async mailTo => {
+  const old = newAddress (), email = newAddress (), login = await withLoginAddress (old), factor = newFactor ();
+  const spare = "AAAABBBBCCCCDDDD", page = await visit ("/login?back=/account");
+  await api ("POST", "/v1/factor", { login, password, ...factor, recovery_codes: [recoveryCode, spare] });
+  await logIn (page, old);
+  await enter (page, { "Code or recovery code": spare });
+  await press (page, "Log in");
+  await see (page, "Your details");
+  await enter (page, { "E-mail": email });
+  await press (page, "Save my details");
+  const [link] = (await mailTo (email, "Confirm")).links, address = { email, proof: link.split ("/").at (-1) };
+  assert.equal ((await post ("/v1/email", { login, password: other, address })).reason, "BAD_CREDENTIALS");
+  assert.equal ((await post ("/v1/email", { login, password, address })).reason, "OTP_REQUIRED");
+  await page.goto (link);
+  await enter (page, { Password: password, "Code or recovery code": recoveryCode });
+  await checkPage (page, "accounts-confirm");
+  await press (page, "Confirm my address");
+  await see (page, `${email} is confirmed.`);
+  assert.match ((await mailTo (old, "address was changed")).text, /If this was not you/);
+  assert.deepEqual ([await byEmail (old), await byEmail (email)], ["BAD_CREDENTIALS", "OTP_REQUIRED"]);
+}));
+
+const reread = page => page.getByRole ("link", { name: "My bookings" }).click ();
+
+task ("N3: a device whose session has ended goes to the login page, and the one that ended it stays", async () => {
+  for (const end of [
+    async user => {
+      const own = await visit ("/account", { user });
+      await own.route ("**/v1/session", async route => { // the pages' reads are refused before the new login
+        if (route.request ().method () === "POST")
+          await until (async () => (await own.request.get ("/v1/me")).status () === 401, "the old token ends");
+        await route.continue ();
+      });
+      await enter (own, { "Current password": password, "New password": other });
+      await press (own, "Change my password");
+      await see (own, "Your password is changed.");
+      await reread (own);
+      await see (own, "You have no upcoming bookings.");
+    },
+    user => api ("PUT", `/v1/users/${user.login}/lock`, {}),
+    user => api ("POST", "/v1/factor", { login: user.login, password, ...newFactor () }),
+  ]) {
+    const user = await account (), page = await visit ("/account", { user });
+    await see (page, "Your details");
+    await end (user);
+    await until (async () => (await page.request.get ("/v1/me")).status () === 401, "the token ends");
+    await reread (page);
+    await page.waitForURL ("**/login?back=*");
+  }
+});
+
+task ("N3: a role that is taken away leaves the menu", async () => {
+  const user = await account ("operator"), page = await visit ("/account", { user });
+  const link = page.getByRole ("link", { name: "Administration" });
+  await api ("PUT", `/v1/users/${user.login}/roles`, { roles: ["customer"] });
+  await until (async () => (await page.request.get ("/v1/users")).status () === 403, "the role ends");
+  await page.goto ("/admin/businesses");
+  await see (page, "My bookings");
+  await link.waitFor ({ state: "detached" });
+});
+
+task ("N10: after logging out, Back does not reopen a booking's link, but the mail does", async () => {
+  const { room } = await hotel (), key = guestKey ();
+  const { id } = await api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann", email: newAddress () } }, key);
+  const link = `/bookings/${id}#key=${key}`, page = await visit (link, { user: await account () });
+  await see (page, "Your booking is confirmed");
+  await press (page, "Log out");
+  await page.waitForURL ("/");
+  await page.goBack ();
+  await see (page, "We cannot show this page");
+  assert.doesNotMatch (page.url (), /key=/);
+  await checkPage (page, "accounts-logged-out");
+  await follow (page, "My bookings");
+  await see (page, "contact the business");
+  await checkPage (page, "accounts-lost-link");
+  await page.goto (link);
+  await see (page, "Your booking is confirmed");
+});
 
 task ("N3: a staff invitation explains itself and brings its address", () => withMail (async mailTo => {
   const email = `desk+${newAddress ()}`, owner = await (await hotel ()).settings ("/staff");
@@ -157,12 +245,11 @@ task ("N3: a staff invitation explains itself and brings its address", () => wit
   await press (owner, "Send the invitation");
   const page = await visit ((await mailTo (email, "Join the team")).links[0], { viewport: phone });
   await see (page, "You are invited.");
-  assert.equal (await page.getByLabel ("E-mail or login").inputValue (), email);
-  await follow (page, "Create an account");
   await enter (page, { Name: "Mia Rossi", Password: password });
   await checkPage (page, "accounts-invited");
   await press (page, "Create my account");
-  await see (page, `To log in with ${email}, also open the link`);
+  await see (page, "Join the staff");
+  assert.match (await byEmail (email), /^mia/);
   await checkPage (page, "accounts-join");
   await press (page, "Accept the invitation");
   await page.waitForURL ("**/staff/**");
@@ -183,8 +270,7 @@ task ("N3: a club adds a member by address, and sees their name", () => withMail
   assert.equal (await accept ({ code: "a guess", group_invitation }), "NO_INVITATION");
   assert.equal (await accept ({ code }), "NO_INVITATION", "it does not lead to the staff");
   const page = await visit (link, { viewport: phone });
-  await follow (page, "Create an account");
-  await register (page, "Mia Rossi", email);
+  await finishRegistering (page, "Mia Rossi");
   await press (page, "Accept the invitation");
   await see (page, "You are now a member.");
   assert.deepEqual (await members (), [[{ group: "Members", last_day: day (30) }]]);
@@ -221,7 +307,6 @@ task ("N3: a booking's link puts it into an account, until its address is correc
   await shared.waitForURL ("/");
   await shared.goBack ();
   await see (shared, "We cannot show this page");
-  await tab.evaluate (() => dispatchEvent (new Event ("focus"))); // headless tabs never lose it
   await see (tab, "We cannot show this page");
   assert.deepEqual ((await api ("GET", "/v1/me/data", undefined, user.token)).rows[0].account.saved_bookings, [id]);
   await ask ("reserve.Update", { reservation: id, contact: { email: newAddress () } });
@@ -263,3 +348,13 @@ task ("N5: on a new installation, an application is approved with one click", as
   await press (page, "Create my business");
   await page.waitForURL ("**/setup/*");
 });
+
+task ("N5: an applicant gets each decision by mail", () => withMail (async mailTo => {
+  const email = newAddress (), user = await withAddress (email, { confirmed: false });
+  const decide = body => api ("POST", `/v1/signup/applications/${user.id}/decision`, body);
+  await api ("POST", "/v1/signup/applications", { kind: "hotel", name: "Copper Pot" }, user.token);
+  assert.equal ((await decide ({ decision: "decline", answer: "Which town? ".padEnd (1000, "x") })).application.state, "declined");
+  assert.match ((await mailTo (email, "Your application")).text, /Copper Pot.*declined.*Which town/s);
+  await decide ({ decision: "approve" });
+  await see (await visit ((await mailTo (email, "Set up your business")).links[0], { user }), "Create my business");
+}));

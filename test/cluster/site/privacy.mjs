@@ -123,6 +123,7 @@ task ("P2: confirm an address, and get a mail there when the password changes", 
   await checkPage (page, "privacy-account");
   await press (page, "Send me a link");
   await page.goto ((await mailTo (email, "Confirm your e-mail address")).links[0]);
+  await enter (page, { Password: password });
   await press (page, "Confirm my address");
   await see (page, `${email} is confirmed.`);
   await api ("PUT", `/v1/users/${user.login}/profile`, { profile: { email: "other@example.com" } });
@@ -222,8 +223,7 @@ task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", ()
   }
   await checkPage (owner, "privacy-staff");
   const page = await visit ((await mailTo ("Housekeeper@example.com", "Join the team")).links[0], { viewport: phone });
-  await follow (page, "Create an account");
-  await enter (page, { Name: "Maria", "E-mail": "maria@example.com", Password: password });
+  await enter (page, { Name: "Maria", Password: password });
   await press (page, "Create my account");
   await press (page, "Accept the invitation");
   await press (page, "Mark dirty: 12");

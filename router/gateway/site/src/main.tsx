@@ -4,6 +4,7 @@ import "./app/frame.css";
 import { render } from "preact";
 import { LocationProvider } from "preact-iso/router";
 import { read } from "./api/client";
+import { logouts } from "./api/login-change";
 import { App } from "./app/app";
 import { isEmbedded } from "./app/embedded";
 import { followOldLink } from "./app/old-links";
@@ -12,6 +13,10 @@ import { routes, staffRoutes } from "./app/routes";
 import { Broken, preload } from "./app/routing";
 import { loadLanguage, preferredLanguage } from "./lib/i18n";
 
+// After a logout, neither the browser's cache for Back nor another tab keeps showing the user's page.
+const logoutsAtStart = logouts();
+for (const event of ["pageshow", "storage"])
+  addEventListener(event, () => logouts() !== logoutsAtStart && location.reload());
 if (isEmbedded) openOutsideLinksInTabs();
 // A staff page's code would otherwise wait for the session, the provider, the role and the feed, one after the other.
 if (preload(routes)?.startsWith("/staff/")) preload(staffRoutes, 2);

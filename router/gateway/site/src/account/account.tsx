@@ -1,4 +1,5 @@
 import { isRefusal, read, write } from "@/api/client";
+import { renewLogin } from "@/api/login-change";
 import { readLoginOptions, useLoginOptions } from "@/api/login-options";
 import { forgetName } from "@/api/names";
 import { useQuery } from "@/api/query";
@@ -20,7 +21,11 @@ import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
 
-function Profile({ stored: { login, profile, confirmed_email } }: { stored: Schemas["GetProfileReply"] }) {
+function Profile({
+  stored: { login, profile, confirmed_email, login_email = confirmed_email },
+}: {
+  stored: Schemas["GetProfileReply"];
+}) {
   const { draft, bind } = useDraft({
     language: language() as string,
     ...profile,
@@ -39,9 +44,9 @@ function Profile({ stored: { login, profile, confirmed_email } }: { stored: Sche
     );
     forgetName(login);
     toast(t("Your details are saved."));
-    if (mail && isNewAddress && draft.email && draft.email !== confirmed_email)
-      await confirmAddress(login, draft.email);
+    if (mail && isNewAddress && draft.email && draft.email !== login_email) await confirmAddress(login, draft.email);
   };
+  const options = useLoginOptions().data;
   const isNewAddress = (draft.email ?? "") !== (profile.email ?? "");
   return (
     <Form onSubmit={save} submit={t("Save my details")} class="card">
@@ -55,7 +60,11 @@ function Profile({ stored: { login, profile, confirmed_email } }: { stored: Sche
       />
       <TextField
         label={t("E-mail")}
-        hint={isNewAddress ? t("For your safety, a new address may get no password links for three days.") : undefined}
+        hint={
+          isNewAddress && options?.mail && options.aliases
+            ? t("To log in with a new address, you confirm it with our mail and your password.")
+            : undefined
+        }
         type="email"
         maxLength={254}
         autocomplete="email"
@@ -91,7 +100,7 @@ function Password({ login, email, issuer }: { login: string; email?: string; iss
     toast(t("Your password is changed."));
   };
   return (
-    <Form onSubmit={save} submit={t("Change my password")} class="card">
+    <Form onSubmit={() => renewLogin(save)} submit={t("Change my password")} class="card">
       <h2>{t("Password")}</h2>
       <p class="muted">{t("Changing it logs you out on all other devices.")}</p>
       {issuer && (

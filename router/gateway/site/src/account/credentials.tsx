@@ -4,6 +4,7 @@ import { ask, isRefusal, write } from "@/api/client";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Checkbox, Field, TextField } from "@/ui/fields";
+import { InputError } from "@/ui/refusals";
 
 interface Props {
   value: string;
@@ -62,13 +63,13 @@ export const checkPassword = (login: string, password: string) => ask("/v1/passw
 
 /** The field for a second factor. It appears once `watch` has seen the server ask for one. */
 export function useOtp(always = false) {
-  const [asked, setAsked] = useState(always);
+  const [asked, setAsked] = useState(false);
   const [value, setValue] = useState("");
   const watch = (error: unknown) => {
     if (isRefusal(error, "OTP_REQUIRED")) setAsked(true);
     throw error;
   };
-  const field = asked && (
+  const field = (always || asked) && (
     <TextField
       label={t("Code or recovery code")}
       required
@@ -91,3 +92,9 @@ export const logInAgain = (login: string, password: string, otp?: string) =>
 
 /** Also enters an address that was confirmed under an earlier release. Undefined if the cluster cannot say. */
 export const claimAliases = (id: string) => ask("/v1/principals/{id}/aliases", { id }).catch(() => undefined);
+
+export function explainBadLink(error: unknown): never {
+  throw isRefusal(error, "BAD_CODE")
+    ? new InputError(t("This link has expired or was already used. Ask for a new one."))
+    : error;
+}

@@ -4,7 +4,6 @@ import type { Schemas } from "@/api/types";
 import { sentences, t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { toast } from "@/ui/toast";
-import { ToExistingAccount } from "./purpose";
 
 export async function confirmAddress(login: string, email: string) {
   await write("post", "/v1/users/{login}/confirmation", { login });
@@ -23,13 +22,14 @@ export function EmailStatus({
     login,
     profile: { email },
     confirmed_email,
+    login_email = confirmed_email,
     no_password,
   },
   mail,
   logsIn,
 }: Props) {
-  const how = !no_password && t("You log in as {login}.", { login: logsIn ? confirmed_email : login });
-  if (email && email === confirmed_email)
+  const how = !no_password && t("You log in as {login}.", { login: logsIn ? login_email : login });
+  if (email && email === login_email)
     return (
       <div class={`notice ${logsIn === false ? "warning" : "success"} row between`}>
         <span class="user-text">
@@ -39,7 +39,6 @@ export function EmailStatus({
             !logsIn && how,
           )}
         </span>
-        {logsIn === false && <ToExistingAccount email={email} />}
       </div>
     );
   if (!email || !mail) return how ? <p class="muted user-text">{how}</p> : null;

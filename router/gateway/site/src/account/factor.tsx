@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import qrcode from "qrcode-generator";
 import { write } from "@/api/client";
+import { renewLogin } from "@/api/login-change";
 import { useSession } from "@/api/session";
 import { download } from "@/lib/download";
 import { t } from "@/lib/i18n";
@@ -43,7 +44,7 @@ function TurnOn({ login, onChanged }: Props) {
     await onChanged(draft);
   };
   return (
-    <Form onSubmit={save} submit={t("Turn on")}>
+    <Form onSubmit={() => renewLogin(save)} submit={t("Turn on")}>
       <PasswordField {...bind("password")} />
       <p>{t("Scan this with an authenticator app, or type in the key.")}</p>
       <div class="row">
@@ -70,7 +71,7 @@ function TurnOff({ login, onChanged }: Props) {
     await onChanged({ password });
   };
   return (
-    <Form onSubmit={save} submit={t("Turn off")} danger>
+    <Form onSubmit={() => renewLogin(save)} submit={t("Turn off")} danger>
       <PasswordField value={password} onChange={setPassword} />
       {field}
     </Form>

@@ -36,7 +36,9 @@ export function IdentityLogin({ back }: { back: string }) {
 export const FirstPassword = () => (
   <div class="card stack">
     <h2>{t("Password")}</h2>
-    <p class="muted">{t("You have none. You need one for two-step login, and to erase your account.")}</p>
+    <p class="muted">
+      {t("You have none. You need one for two-step login, to change your address, and to erase your account.")}
+    </p>
     <div>
       <ActionButton onClick={() => leave("password")}>{t("Choose a password")}</ActionButton>
     </div>

@@ -1,41 +1,61 @@
-// The links /account/confirm#LOGIN/CODE and /account/join#PROVIDER/CODE/[GROUP_INVITATION]/ADDRESS.
-// The tab keeps them through a login.
+// The links /account/confirm#LOGIN/CODE//ADDRESS/PROOF and /account/join#PROVIDER/CODE/[GROUP_INVITATION]/ADDRESS/PROOF.
+// The tab keeps them through a login. An invitation has no proof if its address has an account.
 import { useState } from "preact/hooks";
-import { isRefusal, read, write } from "@/api/client";
+import { read, write } from "@/api/client";
 import { useNames } from "@/api/names";
 import { businessUrl, readProvider, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
+import type { Schemas } from "@/api/types";
 import { Redirect } from "@/app/routing";
 import { useNavigate, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
 import { Form } from "@/ui/action";
 import { Loaded, NotFound, Page } from "@/ui/page";
-import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { ExistingAccountHint, linkParts } from "./purpose";
+import { explainBadLink, PasswordField, useOtp } from "./credentials";
+import { FirstPassword } from "./identity";
+import { linkParts, provenBy } from "./purpose";
 
 interface Props {
   login: string;
   code: string;
 }
 
-function Confirm({ login, code }: Props) {
+/** A link has no `address` before cluster version 5. */
+function Confirm({ login, code, address }: Props & { address?: Schemas["ProvenEmail"] }) {
   const navigate = useNavigate();
-  const nameOf = useNames();
+  const query = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]);
+  const [password, setPassword] = useState("");
+  const { otp, field, watch } = useOtp(query.data?.recovery_codes !== undefined);
+  const byPassword = address && !query.data?.no_password;
   const save = async () => {
-    await write("post", "/v1/users/{login}/confirm", { login }, { code }).catch((error: unknown) => {
-      throw isRefusal(error, "BAD_CODE")
-        ? new InputError(t("This link has expired or was already used. Ask for a new one."))
-        : error;
-    });
+    const sent = byPassword
+      ? write("post", "/v1/email", {}, { login, password, address, otp })
+      : write("post", "/v1/users/{login}/confirm", { login }, { code });
+    await sent.catch(watch).catch(explainBadLink);
     navigate("/account", true);
   };
   return (
-    <Page title={t("Confirm your e-mail address")} subtitle={nameOf(login)} class="narrow">
-      <Form onSubmit={save} submit={t("Confirm my address")} />
-      <ExistingAccountHint />
+    <Page title={t("Confirm your e-mail address")} subtitle={address?.email} class="narrow">
+      <Loaded query={query}>
+        {({ no_password, confirmed_email }) =>
+          no_password && confirmed_email ? (
+            <FirstPassword />
+          ) : (
+            <Form
+              onSubmit={save}
+              submit={t("Confirm my address")}
+              class="card"
+              buttons={<a href="/account">{t("Ask for a new link")}</a>}
+            >
+              {byPassword && <PasswordField value={password} onChange={setPassword} />}
+              {byPassword && field}
+            </Form>
+          )
+        }
+      </Loaded>
     </Page>
   );
 }
@@ -44,7 +64,6 @@ function Join({ id, login, code, group_invitation }: Props & { id: string; group
   const navigate = useNavigate();
   const nameOf = useNames();
   const query = useQuery(() => readProvider(id), [id]);
-  const own = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]).data;
   const join = async () => {
     await write("post", "/v1/providers/{id}/invitations/accept", { id }, { login, code, group_invitation });
     if (group_invitation) toast(t("You are now a member."));
@@ -59,14 +78,6 @@ function Join({ id, login, code, group_invitation }: Props & { id: string; group
           class="narrow"
         >
           <Form onSubmit={join} submit={t("Accept the invitation")} />
-          {own?.profile.email && !own.confirmed_email && (
-            <p class="notice info user-text">
-              {t(
-                "To log in with {email}, also open the link in the mail that asks you to confirm it. Until then, log in as {login}.",
-                { email: own.profile.email, login },
-              )}
-            </p>
-          )}
         </Page>
       )}
     </Loaded>
@@ -77,15 +88,17 @@ export default function MailLink() {
   const { login } = useSession();
   const [path] = useState(location.pathname);
   if (location.hash) storage.set(path, location.hash.slice(1));
-  const [subject, code, invitation] = linkParts(path);
+  const [subject, code, invitation, ...rest] = linkParts(path);
+  const address = provenBy(rest);
   if (!subject || !code) return <NotFound />;
   const joins = path.endsWith("/join");
   // An address does not log in before it is confirmed, so the link brings the login.
   const owner = joins ? undefined : subject;
-  if (!login) return <Redirect to={withQuery("/login", { back: path, login: owner })} />;
+  if (!login)
+    return <Redirect to={withQuery(joins && address ? "/register" : "/login", { back: path, login: owner })} />;
   return joins ? (
     <Join id={subject} login={login} code={code} group_invitation={invitation} />
   ) : (
-    <Confirm login={login} code={code} />
+    <Confirm login={login} code={code} address={address} />
   );
 }

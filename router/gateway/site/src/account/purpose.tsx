@@ -1,38 +1,26 @@
 // Why somebody is asked to log in or register, and what the mail's link that brought them says.
-import { logOutTo } from "@/app/header";
-import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
-import { ActionButton } from "@/ui/action";
+
+export const partsOf = (fragment: string) =>
+  fragment.split("/").map(part => new URLSearchParams(`part=${part}`).get("part") || undefined);
 
 /** The parts of the fragment that mail-link.tsx has stored for `path`. */
-export const linkParts = (path: string) =>
-  (storage.get(path) ?? "").split("/").map(part => new URLSearchParams(`part=${part}`).get("part") || undefined);
+export const linkParts = (path: string) => partsOf(storage.get(path) ?? "");
 
 export const invitedAddress = (back: string) => linkParts(back)[3] ?? "";
 
-export const ToExistingAccount = ({ email }: { email?: string }) => (
-  <ActionButton onClick={() => logOutTo(withQuery("/login", { login: email }))}>
-    {t("Log in to my existing account")}
-  </ActionButton>
-);
-
-/** Everybody sees it, so it does not reveal whether the address is registered. */
-export const ExistingAccountHint = () => (
-  <div class="notice info row">
-    <span>
-      {t(
-        "Do you already log in with this address? Then keep that account. If you forgot its password, you can reset it.",
-      )}
-    </span>
-    <ToExistingAccount />
-  </div>
-);
+/** The address that the last two parts of a link prove. */
+export const provenBy = ([email, proof]: (string | undefined)[]) => (email && proof ? { email, proof } : undefined);
 
 function purposeOf(back: string) {
   if (back === "/account/confirm") return t("Log in to confirm your e-mail address.");
   if (back === "/account/join") return t("You are invited. To accept, log in or create an account.");
   if (back.startsWith("/messages/new")) return t("To send a message and read the answer, log in or create an account.");
+  if (/^\/(bookings$|orders\/)/.test(back))
+    return t(
+      "Booked without an account? The link in your confirmation e-mail opens your booking. If you cannot find it, even in your spam folder, contact the business: they can look the booking up by your name.",
+    );
   return undefined;
 }
 

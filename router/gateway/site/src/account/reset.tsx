@@ -1,15 +1,15 @@
 // A forgotten password: asking for a link, and following it. The link is /reset#LOGIN/CODE, so no server logs its code.
 import { useEffect, useState } from "preact/hooks";
-import { isRefusal, write } from "@/api/client";
+import { write } from "@/api/client";
+import { renewLogin } from "@/api/login-change";
 import { useLoginOptions } from "@/api/login-options";
 import { useSession } from "@/api/session";
 import { useNavigate, useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
-import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { checkPassword, logInAgain, LoginField, NewPasswordField, useOtp } from "./credentials";
+import { checkPassword, explainBadLink, logInAgain, LoginField, NewPasswordField, useOtp } from "./credentials";
 
 interface Link {
   login: string;
@@ -66,7 +66,7 @@ function AskForLink() {
               <p>
                 {byEmail
                   ? t(
-                      "No mail? Look in your spam folder. If you never confirmed the address, enter your login instead, or open the link in our first mail.",
+                      "No mail? Look in your spam folder. If you chose a login, enter that instead. If you never opened our first mail, create your account now.",
                     )
                   : t(
                       "No mail? Look in your spam folder and check the login, or ask the administrator of this site for a link.",
@@ -76,7 +76,10 @@ function AskForLink() {
           )
         }
       </Loaded>
-      <a href="/login">{t("Log in")}</a>
+      <div class="row">
+        <a href="/login">{t("Log in")}</a>
+        <a href="/register">{t("Create an account")}</a>
+      </div>
     </Page>
   );
 }
@@ -90,11 +93,7 @@ function NewPassword({ login, code, onAskAgain }: Link & { onAskAgain: () => voi
     await checkPassword(login, password);
     await write("post", "/v1/reset", {}, { login, old_password: code, new_password: password, otp })
       .catch(watch)
-      .catch((error: unknown) => {
-        throw isRefusal(error, "BAD_CODE")
-          ? new InputError(t("This link has expired or was already used. Ask for a new one."))
-          : error;
-      });
+      .catch(explainBadLink);
     await logInAgain(login, password, otp);
     await session.reload();
     toast(t("Your password is changed."));
@@ -107,7 +106,7 @@ function NewPassword({ login, code, onAskAgain }: Link & { onAskAgain: () => voi
   );
   return (
     <Page title={t("Choose a new password")} class="narrow">
-      <Form onSubmit={save} submit={t("Save and log in")} class="card" buttons={askAgain}>
+      <Form onSubmit={() => renewLogin(save)} submit={t("Save and log in")} class="card" buttons={askAgain}>
         <input hidden readOnly autocomplete="username" value={login} />
         <NewPasswordField label={t("New password")} value={password} onChange={setPassword} />
         {field}

@@ -1,6 +1,7 @@
 // The one place that talks to the gateway. A login is a cookie that scripts cannot read, so no token is kept here.
 import { isEmbedded } from "@/app/embedded";
 import { pageGuestKey } from "./guest-key";
+import { hadPresentLogin } from "./login-change";
 import type { Body, Params, Path, Problem, Result, Verb } from "./types";
 
 /** An error response. Status 0 means that the gateway could not be reached. */
@@ -28,7 +29,7 @@ const WRITE_PATIENCE_MS = 30_000;
 
 export const pause = (ms: number) => new Promise(resolve => setTimeout(resolve, ms));
 
-/** Dispatches "change" after a write and "unauthenticated" when a login has ended. */
+/** Dispatches "change" after a write, "unauthenticated" when a login has ended, and "forbidden" after a 403. */
 export const apiEvents = new EventTarget();
 
 /** The address of a route, for example for a link to a CSV file. */
@@ -56,6 +57,7 @@ async function attempt(url: string, init: RequestInit, options: Options): Promis
   const timeout = AbortSignal.timeout(options.timeoutMs ?? 15_000);
   const signal = options.signal ? AbortSignal.any([options.signal, timeout]) : timeout;
   const isAnonymous = isEmbedded || (preview.of !== undefined && PREVIEWED.test(url));
+  const sentAt = Date.now();
   let response: Response, body: Blob;
   try {
     response = await fetch(url, { ...init, headers, signal, credentials: isAnonymous ? "omit" : "same-origin" });
@@ -67,7 +69,8 @@ async function attempt(url: string, init: RequestInit, options: Options): Promis
   if (response.ok) return body;
   // A proxy in front of the gateway answers with HTML.
   const problem = body.type.includes("json") ? (JSON.parse(await body.text()) as Problem) : undefined;
-  if (response.status === 401 && !key)
+  if (response.status === 403 && !key && url !== "/v1/me") apiEvents.dispatchEvent(new Event("forbidden"));
+  if (response.status === 401 && !key && hadPresentLogin(sentAt))
     apiEvents.dispatchEvent(new CustomEvent("unauthenticated", { detail: problem?.reason }));
   throw new Refusal(problem ?? { type: "", title: "", status: response.status, detail: response.statusText });
 }

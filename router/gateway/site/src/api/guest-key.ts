@@ -1,6 +1,7 @@
 // A guest without an account proves who they are with a key. It is in the fragment of their booking's address
 // (/bookings/ID#key=KEY), which browsers send to no server.
 import { storage } from "@/lib/storage";
+import { logouts } from "./login-change";
 
 /** Make one for each checkout, so that a shared link opens only that booking. */
 export function newGuestKey(): string {
@@ -13,6 +14,17 @@ const pageId = () => /^(?:\/embed\/[^/]+)?\/(?:bookings|orders|receipts)\/([0-9a
 /** By booking, the keys that the account has supplied. They must end with the login, so no address or storage gets them. */
 export const accountKeys = new Map<string, string>();
 
+/** A page cannot delete history entries, so each notes when it was opened, and gives up its key after a logout. */
+function keyInAddress(): string | undefined {
+  const key = /^#key=([\w.-]+)$/.exec(location.hash)?.[1];
+  if (!key) return undefined;
+  const noted = (history.state as { logouts?: number } | null)?.logouts;
+  if (noted === undefined) history.replaceState({ logouts: logouts() }, "");
+  if (noted === undefined || noted === logouts()) return key;
+  history.replaceState(null, "", location.pathname + location.search);
+  return undefined;
+}
+
 /**
  * The key for the booking or order in the page's address. The tab remembers it, so that it also applies to the pages
  * below that address, and after the return from a payment page.
@@ -20,9 +32,10 @@ export const accountKeys = new Map<string, string>();
 export function linkGuestKey(): string | undefined {
   const id = pageId();
   if (!id) return undefined;
-  const given = /^#key=([\w.-]+)$/.exec(location.hash)?.[1];
-  if (given) storage.set(`key:${id}`, given);
-  return given ?? storage.get(`key:${id}`);
+  const given = keyInAddress();
+  const name = `key:${logouts()}:${id}`;
+  if (given) storage.set(name, given);
+  return given ?? storage.get(name);
 }
 
 export const pageGuestKey = () => linkGuestKey() ?? accountKeys.get(pageId() ?? "");

@@ -53,9 +53,9 @@ export function App({ firstSession }: { firstSession: Session }) {
   const main = useNewPageFocus(path);
   const reload = async () => setSession(await read("/v1/session", {}));
   useEffect(() => {
-    // After a restore or a new cluster secret, the cookie still looks valid to the gateway.
+    // After a revocation, a restore or a new cluster secret, the cookie still looks valid to the gateway.
     const refresh = async (reason: unknown) => {
-      if (reason === "BAD_TOKEN") await write("delete", "/v1/session", {});
+      if (reason === "BAD_TOKEN" || reason === "TOKEN_REVOKED") await write("delete", "/v1/session", {});
       await reload();
     };
     // The refused request shows its own error.
@@ -63,6 +63,18 @@ export function App({ firstSession }: { firstSession: Session }) {
     apiEvents.addEventListener("unauthenticated", check);
     return () => apiEvents.removeEventListener("unauthenticated", check);
   }, [session.login]);
+  useEffect(() => {
+    // The cookie also keeps a role that was taken away.
+    if (session.roles.every(role => role === "customer")) return;
+    const dropLostRoles = async () => {
+      const { roles } = await read("/v1/me", {}, { guestKey: "" });
+      if (roles.length < session.roles.length)
+        setSession(present => (present === session ? { ...session, roles } : present));
+    };
+    const check = () => void dropLostRoles().catch(() => {});
+    apiEvents.addEventListener("forbidden", check);
+    return () => apiEvents.removeEventListener("forbidden", check);
+  }, [session]);
   useEffect(() => void (document.documentElement.lang = language()));
   const chooseLanguage = async (next: Language) => {
     if (!(await mayLeave())) return setSession({ ...session }); // shows the present language again
@@ -105,6 +117,7 @@ export function App({ firstSession }: { firstSession: Session }) {
               {t("Help")}
             </a>
           )}
+          {brand && !session.login && !isEmbedded && <a href="/bookings">{t("My bookings")}</a>}
           {brand && <LegalLink provider={brand} />}
           {!forStaff &&
             !isEmbedded &&

@@ -1,6 +1,7 @@
 import { useLocation } from "preact-iso/router";
 import { read, readAll, write } from "@/api/client";
 import { accountKeys } from "@/api/guest-key";
+import { countLogout } from "@/api/login-change";
 import { usePersonName } from "@/api/person-name";
 import { useQuery } from "@/api/query";
 import { hasRole, loginUrl, useSession } from "@/api/session";
@@ -12,16 +13,14 @@ import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
 import { useFoldedMenu } from "./folded-menu";
 
-export async function logOutTo(url: string) {
+export async function logOut() {
   if (!(await mayLeave())) return;
   await write("delete", "/v1/session", {});
   storage.clear();
   accountKeys.clear();
-  addEventListener("pageshow", () => location.reload()); // Back must not bring this page out of the browser's cache
-  location.assign(url); // a new page keeps nothing of the user in memory
+  countLogout();
+  location.assign("/"); // a new page keeps nothing of the user in memory
 }
-
-export const logOut = () => logOutTo("/");
 
 const asUser = { guestKey: "" };
 
@@ -93,7 +92,12 @@ export function Header({ brand }: { brand: Provider | undefined }) {
         {session.login ? (
           <UserLinks />
         ) : (
-          !/^\/(login|register|reset)/.test(path) && <a href={loginUrl()}>{t("Log in")}</a>
+          !/^\/(login|register|reset)/.test(path) && (
+            <>
+              {!brand && <a href="/bookings">{t("My bookings")}</a>}
+              <a href={loginUrl()}>{t("Log in")}</a>
+            </>
+          )
         )}
       </nav>
     </header>

@@ -32,6 +32,7 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   TOKEN_EXPIRED: () => t("Please log in."),
   TOKEN_REVOKED: () => t("Please log in."),
   BAD_CREDENTIALS: () => t("The login or the password is wrong."),
+  EMAIL_TAKEN: () => t("You already have an account with this address. Log in to that one."),
   IDENTITY_TAKEN: () => t("It already logs in to another account."),
   OIDC_STATE: () => t("This login has expired or was already used."),
   OIDC_CODE: () => t("This login has expired or was already used."),

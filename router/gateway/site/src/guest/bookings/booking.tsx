@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { SaveToAccount, WithSavedKey } from "@/account/saved";
 import { read, readFile } from "@/api/client";
 import { linkGuestKey, pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { logouts } from "@/api/login-change";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
@@ -178,7 +179,8 @@ function BookingPage({ id }: { id: string }) {
   useEffect(() => {
     const key = linkGuestKey();
     if (!key || !stage) return;
-    history.replaceState(history.state, "", withGuestKey(location.pathname)); // a payment page returns without it
+    // A payment page returns without the key.
+    history.replaceState({ logouts: logouts() }, "", withGuestKey(location.pathname));
     if (stage !== "held") forgetCheckout(key);
   }, [stage]);
   useBrand(query.data && providersOf(query.data.items, query.data.expanded ?? {})[0]);
