@@ -117,14 +117,13 @@ static void free_names (struct mail_about *about)
     mail_joint_close (&about->joint);
 }
 
-/* A guest without an account gets a link that opens this booking or order. The desk's guests on the telephone have none. */
+/* A guest without an account gets a link that opens this booking or order, if the cluster has one for them. */
 static bool find_link (struct run *run, const struct reader *reader, struct mail_about *about, char link[LINK_SIZE])
 {
     const char *site = run->worker->options.site;
     const struct maitred_reservation *reservation = about->reservation;
     char id[MAITRE_ID_TEXT_SIZE];
-    if (site == NULL || about->link != NULL || about->receipt != NULL || about->invoice != NULL ||
-        (!reader->has_account && !(reservation != NULL ? reservation->guest : about->order->guest)))
+    if (site == NULL || about->link != NULL || about->receipt != NULL || about->invoice != NULL)
         return true;
     const struct maitre_id *subject = reservation != NULL ? &reservation->reservation : &about->order->order;
     const char *folder = reservation != NULL ? "bookings" : "orders";
@@ -136,8 +135,10 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     }
     struct maitred_reserve_guest_key_request request = {.reservation = *subject};
     struct maitred_reserve_guest_key_reply *key = NULL;
-    if (maitred_reserve_guest_key (run->client, &request, NULL, &key) != MAITRE_OK)
-        return false;
+    if (maitred_reserve_guest_key (run->client, &request, NULL, &key) != MAITRE_OK) {
+        about->link = NULL;
+        return maitre_error (run->client)->status == MAITRE_NOT_FOUND;
+    }
     /* If the address was corrected a moment ago, the old one must not get the new link. */
     const struct maitred_contact *contact = reservation != NULL ? reservation->contact : about->order->contact;
     if (key->readdressed_ms != 0 && (contact == NULL || strcmp (contact->email, key->email) != 0))
@@ -199,7 +200,10 @@ static enum task_end write_and_send (struct run *run, const struct reader *reade
     if (about.provider->provider->email != NULL)
         (void) mail_address_read (about.provider->provider->email, reply_to);
     about.reply_to = reply_to;
-    return find_link (run, reader, &about, link) ? deliver (run, reader, &about) : fail (run);
+    if (!find_link (run, reader, &about, link))
+        return fail (run);
+    bool can_read = reader->has_account || about.secret || (about.reservation != NULL && about.reservation->guest);
+    return about.news != MAIL_MESSAGE || can_read ? deliver (run, reader, &about) : TASK_DONE;
 }
 
 /* ---- to guests */
@@ -516,12 +520,13 @@ enum task_end mail_deliver_to_customer (
     struct run *run, const struct maitre_id *customer, const struct mail_about *about)
 {
     const struct maitred_reservation *booking = about->reservation;
+    const struct maitred_contact *contact = booking != NULL        ? booking->contact
+                                            : about->order != NULL ? about->order->contact
+                                                                   : NULL;
     struct reader reader;
-    if (!find_reader (
-            run, customer, booking != NULL ? booking->contact : NULL, booking != NULL ? booking->email : NULL, &reader))
+    if (!find_reader (run, customer, contact, booking != NULL ? booking->email : NULL, &reader))
         return fail (run);
-    bool can_read = reader.has_account || (booking != NULL && booking->guest);
-    return can_read && has_address (&reader) ? write_and_send (run, &reader, about) : TASK_DONE;
+    return has_address (&reader) ? write_and_send (run, &reader, about) : TASK_DONE;
 }
 
 enum task_end mail_deliver_to_business (struct run *run, const struct mail_about *about)

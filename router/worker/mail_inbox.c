@@ -68,22 +68,29 @@ static enum task_end send_digest (struct run *run, const struct maitred_task *ta
     return end;
 }
 
-/* The task is about a booking, or else about a conversation. */
+/* The task is about a booking or an order, or else about a conversation. */
 static enum task_end send_notice (
     struct run *run, const struct maitred_task *task, const struct maitre_id *customer, struct mail_about about)
 {
     char link[LINK_SIZE];
     struct maitred_reserve_get_reply *found = NULL;
+    struct maitred_order_get_reply *ordered = NULL;
     enum maitre_status status = maitred_reserve_get (
         run->client, &(struct maitred_reserve_get_request){.reservation = task->about}, NULL, &found);
-    if (status == MAITRE_OK)
+    if (status == MAITRE_NOT_FOUND)
+        status =
+            maitred_order_get (run->client, &(struct maitred_order_get_request){.order = task->about}, NULL, &ordered);
+    if (found != NULL)
         about.reservation = &found->reservation;
+    else if (ordered != NULL)
+        about.order = &ordered->order;
     else if (status == MAITRE_NOT_FOUND)
         about.link = link_to (run, "messages", &task->about, "", link);
     else
         return fail (run);
     enum task_end end = mail_deliver_to_customer (run, customer, &about);
     free (found);
+    free (ordered);
     return end;
 }
 

@@ -81,7 +81,11 @@ static void add_row (const struct talk *talk, const char *name, void *user)
     inbox->shown = shown;
     struct row *row = &shown[inbox->count++];
     *row = (struct row){.changed_ms = talk->changed_ms, .unread = talk->unread};
-    snprintf (row->name, sizeof row->name, "%s%s", talk->has_booking ? "booking " : "", name);
+    snprintf (row->name, sizeof row->name, "%s%s",
+        talk->is_order      ? "order "
+        : talk->has_booking ? "booking "
+                            : "",
+        name);
     if (talk->has_latest)
         take_text (talk->latest.text, row->latest, sizeof row->latest);
 }

@@ -261,14 +261,15 @@ bool contact_forget_reservation (struct service_call *call, struct reservation *
     }
     had = contact_guests_forget (call, &reservation->reservation, NULL) || had;
     forget_changes (call, &reservation->reservation);
-    contact_forget_conversation (call, reservation, &reservation->reservation);
+    const struct id *booking = reservation->has_whole ? &reservation->whole : &reservation->reservation;
+    contact_forget_conversation (call, booking, &reservation->reservation);
     for (size_t i = 0; i < reservation->items_count + reservation->withdrawn_count; i++) {
         const struct reserve_item *item = i < reservation->items_count
                                               ? &reservation->items[i]
                                               : &reservation->withdrawn[i - reservation->items_count];
         struct offer_head head;
         if (offer_head_load (call, &item->offer, &head))
-            contact_forget_conversation (call, reservation, &head.provider);
+            contact_forget_conversation (call, booking, &head.provider);
     }
     return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
 }
@@ -277,5 +278,7 @@ bool contact_forget_order (struct service_call *call, struct order *order)
 {
     bool had = contact_clear_personal (&order_type, order);
     forget_changes (call, &order->order);
+    contact_forget_conversation (call, &order->order, &order->order);
+    contact_forget_conversation (call, &order->order, &order->provider);
     return contact_metadata_remove (call, &order->order, &order->customer) || had;
 }

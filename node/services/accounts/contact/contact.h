@@ -88,8 +88,7 @@ bool contact_forget_order (struct service_call *call, struct order *order);
 bool contact_forget_for (struct service_call *call, struct reservation *reservation, const struct id *provider);
 
 /* Empties the copy of the booking's conversation that a provider has, or with the booking's id the customer. */
-void contact_forget_conversation (
-    struct service_call *call, const struct reservation *reservation, const struct id *party);
+void contact_forget_conversation (struct service_call *call, const struct id *booking, const struct id *party);
 bool contact_is_forgotten (const struct reservation *reservation, const struct id *provider);
 
 /* Whether each provider that the caller works for has erased the contact. */

@@ -46,11 +46,9 @@ static void clear_rows (struct service_call *call, struct key prefix, const stru
     }
 }
 
-void contact_forget_conversation (
-    struct service_call *call, const struct reservation *reservation, const struct id *party)
+void contact_forget_conversation (struct service_call *call, const struct id *booking, const struct id *party)
 {
-    const struct id copy =
-        ids_of_desk_talk (reservation->has_whole ? &reservation->whole : &reservation->reservation, party);
+    const struct id copy = ids_of_desk_talk (booking, party);
     const struct key key = key_entity (TABLE_CONVERSATION, &copy);
     struct conversation stored;
     if (!service_load (call, &key, &conversation_type, &stored) || !stored.has_booking)
@@ -79,7 +77,8 @@ bool contact_forget_for (struct service_call *call, struct reservation *reservat
     for (size_t i = 0; i < reservation->answers_count; i++)
         reservation->answers[i].has_reason =
             reservation->answers[i].has_reason && !id_equal (&reservation->answers[i].provider, provider);
-    contact_forget_conversation (call, reservation, provider);
+    contact_forget_conversation (
+        call, reservation->has_whole ? &reservation->whole : &reservation->reservation, provider);
     (void) contact_guests_forget (call, &reservation->reservation, provider);
     if (contact_metadata_plan (call, &reservation->reservation, provider,
             &(struct metadata_entry){.key = BYTES_LITERAL ("desk_note")}, 1, false, &metadata))

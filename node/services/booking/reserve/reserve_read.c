@@ -148,6 +148,14 @@ void reserve_get_read (struct service_call *call)
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 
+/* The desk marks a customer who has no account by the beginning of their id. Any other id that it names could be that of
+ * an account or API key, now or later, and a link would then have its wallet and its rights. */
+static bool is_caller (const struct service_call *call, const struct id *customer)
+{
+    static const char mark[] = "caller";
+    return call->rules >= RULES_5 && memcmp (customer->b, mark, sizeof mark - 1) == 0;
+}
+
 /* Of users nobody gets a key: only what a guest has without an account is a link's to open. node/identity adds the key. */
 void reserve_guest_key_read (struct service_call *call)
 {
@@ -161,7 +169,9 @@ void reserve_guest_key_read (struct service_call *call)
     struct key key = key_entity (TABLE_ORDER, &request->reservation);
     struct order order;
     bool is_booking = reserve_load (call, &request->reservation, &reservation);
-    if (is_booking ? !reservation.guest : !(service_load (call, &key, &order_type, &order) && order.guest)) {
+    if (is_booking
+            ? !(reservation.guest || is_caller (call, &reservation.customer))
+            : !(service_load (call, &key, &order_type, &order) && (order.guest || is_caller (call, &order.customer)))) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
             "there is no such reservation of a guest without an account; check the id", "reservation");
         return;

@@ -1,5 +1,8 @@
 /* The conversation on a booking. The customer and each provider have a copy of it in their own shard, where their rights
- * are known. A message is added to the writer's copy, and reaches those in other shards with the booking's news. */
+ * are known. A message is added to the writer's copy, and reaches those in other shards with the booking's news.
+ * An order counts as a booking with one provider. */
+#include <stdio.h>
+
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/auth/auth_id.h"
 #include "node/services/base/deleted/deleted.h"
@@ -9,6 +12,7 @@
 #include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/messaging/message/message.h"
+#include "node/services/ordering/order/order.h"
 
 static struct talker talker_of (
     struct service_call *call, const struct conversation *copy, const struct id *person, bool reads)
@@ -24,14 +28,34 @@ static struct talker talker_of (
                                                                   .left = !reads};
 }
 
+/* What the customer and the kitchen call the order. */
+static struct bytes order_title (struct service_call *call, const struct order *order)
+{
+    char number[24];
+    if (!order->has_number)
+        return reserve_reference (call, &order->order);
+    int len = snprintf (number, sizeof number, "%llu", (unsigned long long) order->number);
+    return service_copy (call, bytes_of ((const uint8_t *) number, (size_t) len));
+}
+
+/* A reservation that has the same id comes first, as it does for a guest's link. */
+static bool load_order (struct service_call *call, const struct id *id, struct order *order)
+{
+    const struct key key = key_entity (TABLE_RESERVATION, id);
+    return !service_exists (call, &key) && order_load (call, id, order);
+}
+
 /* `party` is a provider, or for the customer the booking. False if it is gone. */
 static bool open_copy (struct service_call *call, const struct id *booking, const struct id *customer,
     const struct id *party, struct conversation *copy)
 {
     const struct id id = ids_of_desk_talk (booking, party);
-    bool is_desk = !id_equal (party, booking);
-    struct key key = key_entity (TABLE_CONVERSATION, &id),
-               owner = key_entity (is_desk ? TABLE_PROVIDER : TABLE_RESERVATION, party);
+    struct order order;
+    bool is_desk = !id_equal (party, booking), is_order = load_order (call, booking, &order);
+    struct key key = key_entity (TABLE_CONVERSATION, &id), owner = key_entity (is_desk    ? TABLE_PROVIDER
+                                                                               : is_order ? TABLE_ORDER
+                                                                                          : TABLE_RESERVATION,
+                                                               party);
     if (!service_exists (call, &owner) || deleted_has (call->state, party))
         return false;
     if (service_load (call, &key, &conversation_type, copy))
@@ -44,8 +68,10 @@ static bool open_copy (struct service_call *call, const struct id *booking, cons
         .provider = *party,
         .has_booking = true,
         .booking = *booking,
+        .has_is_order = is_order,
+        .is_order = is_order,
         .has_title = true,
-        .title = reserve_reference (call, booking),
+        .title = is_order ? order_title (call, &order) : reserve_reference (call, booking),
         .started_by = *customer,
         .created_ms = call->time_ms,
         .first = 1,
@@ -56,17 +82,27 @@ static bool open_copy (struct service_call *call, const struct id *booking, cons
     return true;
 }
 
-/* The party for which the caller acts in the reservation, or zero. `provider` is NULL for the customer. */
+struct subject {
+    struct id booking, customer;
+};
+
+/* The party for which the caller acts in the reservation or order, or zero. `provider` is NULL for the customer. */
 static struct id party_of (
-    struct service_call *call, const struct id *id, const struct id *provider, struct reservation *record)
+    struct service_call *call, const struct id *id, const struct id *provider, struct subject *subject)
 {
-    if (!reserve_load (call, id, record))
-        return (struct id){{0}};
+    struct reservation record;
+    struct order order;
+    bool takes_part = false;
+    if (load_order (call, id, &order)) {
+        *subject = (struct subject){*id, order.customer};
+        takes_part = provider == NULL || id_equal (provider, &order.provider);
+    } else if (reserve_load (call, id, &record)) {
+        *subject = (struct subject){record.has_whole ? record.whole : *id, record.customer};
+        takes_part = provider == NULL ? !record.has_whole : reserve_items_at (call, &record, provider) != 0;
+    }
     if (provider == NULL)
-        return !record->has_whole && id_equal (&record->customer, &call->principal.id) ? *id : (struct id){{0}};
-    return reserve_items_at (call, record, provider) != 0 && rights_answers_messages (call, provider)
-               ? *provider
-               : (struct id){{0}};
+        return takes_part && id_equal (&subject->customer, &call->principal.id) ? *id : (struct id){{0}};
+    return takes_part && rights_answers_messages (call, provider) ? *provider : (struct id){{0}};
 }
 
 static void refuse_reservation (struct service_call *call)
@@ -78,20 +114,19 @@ static void refuse_reservation (struct service_call *call)
 void message_open_booking_apply (struct service_call *call)
 {
     const struct open_booking_talk_request *request = call->request;
-    struct reservation record;
+    struct subject subject = {0};
     struct conversation copy;
     struct bytes login = {0};
     const struct id party =
-        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &record);
+        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &subject);
     if (request->has_login && !auth_normalise (call, request->login, &login))
         return;
-    if (id_is_zero (&party) ||
-        !open_copy (call, record.has_whole ? &record.whole : &record.reservation, &record.customer, &party, &copy)) {
+    if (id_is_zero (&party) || !open_copy (call, &subject.booking, &subject.customer, &party, &copy)) {
         refuse_reservation (call);
         return;
     }
     if (!request->has_provider && request->has_login && auth_login_among (login, &call->principal.id, 1) != NULL) {
-        struct talker customer = talker_of (call, &copy, &record.customer, true);
+        struct talker customer = talker_of (call, &copy, &subject.customer, true);
         customer.has_login = true;
         customer.login = login;
         message_store_talker (call, &copy.conversation, &customer);
@@ -153,6 +188,11 @@ struct bytes message_booking_guest (struct service_call *call, const struct conv
 {
     size_t mark = call->arena->used;
     struct reservation record;
+    struct order order;
+    if (copy->is_order && copy->has_provider && load_order (call, &copy->booking, &order)) {
+        *reservation = order.order;
+        return order.contact.name;
+    }
     bool found = copy->has_booking && copy->has_provider && load_open_booking (call, copy, &record) &&
                  reserve_items_at (call, &record, &copy->provider) != 0;
     *reservation = found ? record.reservation : (struct id){{0}};
@@ -165,9 +205,13 @@ static struct joint_providers other_parties (struct service_call *call, const st
 {
     const struct id *own = copy->has_provider ? &copy->provider : &copy->booking;
     struct reservation record;
-    if (!load_open_booking (call, copy, &record))
-        return (struct joint_providers){0};
-    struct joint_providers all = joint_providers (call, &record);
+    struct order order;
+    struct joint_providers all = {0};
+    if (load_order (call, &copy->booking, &order))
+        all = (struct joint_providers){
+            .list = service_clone (call, &order.provider, 1, 0, sizeof order.provider), .count = 1};
+    else if (load_open_booking (call, copy, &record))
+        all = joint_providers (call, &record);
     bool is_in = !copy->has_provider;
     for (size_t i = 0; i < all.count; i++)
         if (id_equal (&all.list[i], own)) {
@@ -180,17 +224,17 @@ static struct joint_providers other_parties (struct service_call *call, const st
 void message_find_booking_read (struct service_call *call)
 {
     const struct find_booking_talk_request *request = call->request;
-    struct reservation record;
+    struct subject subject = {0};
     const struct id party =
-        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &record);
+        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &subject);
     if (id_is_zero (&party)) {
         refuse_reservation (call);
         return;
     }
     struct conversation copy = {.has_provider = request->has_provider,
         .provider = party,
-        .booking = record.has_whole ? record.whole : record.reservation,
-        .started_by = record.customer};
+        .booking = subject.booking,
+        .started_by = subject.customer};
     struct find_booking_talk_reply reply = {
         .conversation = ids_of_desk_talk (&copy.booking, &party), .open = other_parties (call, &copy).count > 0};
     const struct key key = key_entity (TABLE_CONVERSATION, &reply.conversation);

@@ -173,6 +173,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         .pair = conversation.pair,
         .has_booking = conversation.has_booking,
         .booking = conversation.booking,
+        .has_is_order = conversation.has_is_order,
+        .is_order = conversation.is_order,
         .has_provider = conversation.has_provider,
         .provider = conversation.provider,
         .has_title = conversation.has_title,

@@ -29,7 +29,7 @@ export default function InboxPage() {
         {all => (
           <TalkList
             talks={[...all, ...(own.data ?? [])]}
-            empty={t("No messages. To write to a guest, open their booking.")}
+            empty={t("No messages. To write to a guest, open their booking or order.")}
           />
         )}
       </Loaded>

@@ -108,7 +108,7 @@ function BookingForm({ offers, first, ...props }: Props) {
   );
   const nameOf = useNames();
   const [newId] = useState(newCustomerId);
-  // A guest's link opens everything of its customer, so a booking made without an account lends its id to no other.
+  // A guest's own key opens everything of its customer, so a booking made without an account lends its id to no other.
   const isSameGuest = earlier && !earlier.guest && earlier.customer !== user && draft.name === name;
   const customer = draft.member || (isSameGuest ? earlier.customer : newId);
   const fields = useRef<HTMLDivElement>(null);
@@ -214,7 +214,7 @@ function BookingForm({ offers, first, ...props }: Props) {
           )
         }
       >
-        <div class="columns" ref={fields}>
+        <div class="columns desk-contact" ref={fields}>
           <TextField label={t("Name")} required maxLength={120} autocomplete="off" {...bind("name")} />
           <TextField label={t("Telephone")} type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
           <TextField
@@ -253,7 +253,13 @@ function BookingForm({ offers, first, ...props }: Props) {
               onChange={setUnit}
             />
           )}
-          <TextField label={t("Note")} maxLength={1000} autocomplete="off" {...bind("note")} />
+          <TextField
+            label={t("Note")}
+            hint={t("The guest can read it.")}
+            maxLength={1000}
+            autocomplete="off"
+            {...bind("note")}
+          />
           <TextField label={t("Promotion code")} minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
           <SelectField<number>
             label={t("Status")}

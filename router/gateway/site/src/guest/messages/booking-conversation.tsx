@@ -1,10 +1,11 @@
-// The conversation that the customer and the businesses of a booking share, on the booking's page.
+// The conversation that the customer and the businesses of a booking or order share, on its page.
 import { isRefusal, read, write } from "@/api/client";
 import { pageGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
+import { isCaller } from "@/api/new-customer";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
-import type { Provider, Reservation } from "@/api/types";
+import type { Order, Provider, Reservation } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Loaded } from "@/ui/page";
 import { MessageLog, Reply, useThread } from "./thread";
@@ -19,8 +20,10 @@ function Messages({ id, provider }: { id: string; provider?: string }) {
 }
 
 /** Staff name their `desk`. The conversation starts with its first message. */
-export function BookingConversation({ booking, desk }: { booking: Reservation; desk?: Provider }) {
+export function BookingConversation({ booking, desk }: { booking: Reservation | Order; desk?: Provider }) {
   const { id, contact } = booking;
+  const isOrder = !("items" in booking);
+  const isJoint = !isOrder && booking.providers;
   const provider = desk?.id;
   const session = useSession();
   const login = desk || pageGuestKey() ? undefined : (session.login ?? undefined);
@@ -30,17 +33,22 @@ export function BookingConversation({ booking, desk }: { booking: Reservation; d
   // An operator sees the booking, but is not in its conversation.
   if (isRefusal(query.error, "NO_RESERVATION", "UPGRADE_PENDING", "NO_SUCH_METHOD")) return null;
   // A guest for whom somebody else booked may have no page on which to read a message.
-  if (desk && !conversation && !booking.providers && booking.actor !== booking.customer)
+  const hasPage = booking.actor === booking.customer || (isCaller(booking.customer) && contact?.email);
+  if (desk && !conversation && !isJoint && !hasPage)
     return contact?.email ? (
       <a class="no-print" href={`mailto:${encodeURIComponent(contact.email).replace("%40", "@")}`}>
         {t("Write to the guest by e-mail")}
       </a>
+    ) : isCaller(booking.customer) ? (
+      <small class="no-print">{t("To write to the guest, add their e-mail address.")}</small>
     ) : null;
-  const advice = booking.providers
+  const advice = isJoint
     ? t("The customer and all businesses in this booking read these messages.")
     : desk
       ? t("You write as {name}.", { name: desk.name })
-      : t("Ask a question about this booking. The answer appears here.");
+      : isOrder
+        ? t("Ask a question about this order. The answer appears here.")
+        : t("Ask a question about this booking. The answer appears here.");
   return (
     <section class="card stack no-print">
       <h2>{t("Messages")}</h2>

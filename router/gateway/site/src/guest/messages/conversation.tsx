@@ -40,22 +40,25 @@ function Thread({ id }: { id: string }) {
         const title = (desk ? names : (conversation.title ?? names)) || t("Conversation");
         const back = <a href={desk ? staffUrl(desk, "/messages") : "/messages"}>{t("All messages")}</a>;
         if (conversation.booking) {
+          const folder = conversation.is_order ? "/orders" : "/bookings";
           const url = desk
             ? staffUrl(
                 desk,
                 thread.reservation
-                  ? `/bookings/${thread.reservation}`
+                  ? `${folder}/${thread.reservation}`
                   : withQuery("/bookings", { find: conversation.title }),
               )
-            : `/bookings/${conversation.booking}`;
+            : `${folder}/${conversation.booking}`;
           return (
             <Page
-              title={bookingTitle(conversation.title, thread.guest_name)}
-              subtitle={t("The customer and all businesses in this booking read these messages.")}
+              title={bookingTitle(conversation, thread.guest_name)}
+              subtitle={
+                !conversation.is_order && t("The customer and all businesses in this booking read these messages.")
+              }
               class="messages"
               actions={
                 <>
-                  <a href={url}>{t("View booking")}</a>
+                  <a href={url}>{conversation.is_order ? t("View order") : t("View booking")}</a>
                   {back}
                 </>
               }

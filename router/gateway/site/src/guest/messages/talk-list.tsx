@@ -13,15 +13,17 @@ export const sentText = (time: string, zone: string | undefined) =>
     ? formatClock(time, zone)
     : `${formatShortDay(time, zone)}, ${formatClock(time, zone)}`;
 
-export const bookingTitle = (reference = "", guest?: string) =>
-  [guest, t("Booking {reference}", { reference })].filter(Boolean).join(" · ");
+export const bookingTitle = ({ title = "", is_order }: Pick<Talk, "title" | "is_order">, guest?: string) =>
+  [guest, is_order ? t("Order {number}", { number: title }) : t("Booking {reference}", { reference: title })]
+    .filter(Boolean)
+    .join(" · ");
 
-function TalkLink({ talk: { id, desk, booking, title, logins, guest_name } }: { talk: Talk }) {
+function TalkLink({ talk: { id, desk, booking, is_order, title, logins, guest_name } }: { talk: Talk }) {
   const people = usePersonName(!booking && logins.length === 1 ? logins[0] : undefined) ?? logins.join(", ");
   return (
     <a href={desk ? staffUrl(desk, `/messages/${id}`) : `/messages/${id}`}>
       {booking
-        ? bookingTitle(title, guest_name)
+        ? bookingTitle({ title, is_order }, guest_name)
         : desk
           ? people || t("Guest")
           : (title ?? (people || t("Conversation")))}

@@ -104,7 +104,7 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
           <TextField label={t("Name")} autocomplete="off" maxLength={120} required {...bind("name")} />
           <TextField label={t("Telephone")} type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
           <TextField label={t("E-mail")} type="email" autocomplete="off" maxLength={254} {...bind("email")} />
-          <TextField label={t("Note")} maxLength={1000} {...bind("note")} />
+          <TextField label={t("Note")} hint={t("The guest can read it.")} maxLength={1000} {...bind("note")} />
         </div>
       </Form>
     </Dialog>

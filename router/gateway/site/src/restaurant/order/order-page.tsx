@@ -6,9 +6,9 @@ import { businessUrl, staffUrl } from "@/api/provider";
 import { useSession } from "@/api/session";
 import type { Order, Provider } from "@/api/types";
 import { Redirect, type PageProps } from "@/app/routing";
+import { BookingConversation } from "@/guest/messages/booking-conversation";
 import { Pay } from "@/guest/payment/pay";
 import { PersonalData } from "@/guest/privacy/personal-data";
-import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -77,15 +77,11 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
           </div>
         )}
       </section>
+      <BookingConversation key={id} booking={order} />
       <div class="row order-actions no-print">
         {provider.telephone && (
           <a class="button" href={`tel:${provider.telephone}`}>
             {t("Call {telephone}", { telephone: provider.telephone })}
-          </a>
-        )}
-        {!order.guest && (
-          <a class="button" href={withQuery("/messages/new", { to: provider.id })}>
-            {t("Write to the restaurant")}
           </a>
         )}
         <a class="button" href={withGuestKey(`/receipts/${id}`)}>

@@ -26,7 +26,7 @@ export default function NewOrderPage() {
   const menu = useMenu(provider.id, wanted_at);
   const request = quoteRequest(provider, state.basket, handoverOf(state.basket, offered));
   const quote = useQuote(request);
-  const bind = (name: "name" | "telephone") => ({
+  const bind = (name: "name" | "telephone" | "email") => ({
     value: contact[name],
     onChange: (value: string) => state.change({ contact: { ...contact, [name]: value || undefined } }),
   });
@@ -67,6 +67,7 @@ export default function NewOrderPage() {
               {...bind("name")}
             />
             <TextField label={t("Telephone")} type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
+            <TextField label={t("E-mail")} type="email" autocomplete="off" maxLength={254} {...bind("email")} />
           </OrderForm>
         </Dialog>
       )}

@@ -8,6 +8,7 @@ import type { Order } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { Folio } from "@/desk/money/folio";
 import { FailedMails } from "@/desk/shared/failed-mails";
+import { BookingConversation } from "@/guest/messages/booking-conversation";
 import { AcceptedTerms } from "@/guest/privacy/accept";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -88,6 +89,7 @@ function StaffOrder({ order }: { order: Order }) {
         </section>
         <div class="stack no-print">
           {isDesk && <Folio isOrder about={order.id} />}
+          {isDesk && <BookingConversation key={order.id} booking={order} desk={provider} />}
           <section class="card stack">
             <h2>{t("Progress")}</h2>
             <Progress order={order} zone={provider.zone} />
