@@ -346,8 +346,13 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     grid_add (&grid, "Amount");
     for (size_t i = 0; i < receipt->lines_count; i++) {
         const struct receipt_line *line = &receipt->lines[i];
-        grid_addf (&grid, "%llu x %.*s%s", (unsigned long long) line->quantity, (int) line->name.len,
-            (const char *) line->name.data, line->partial ? " (in part)" : "");
+        const char *period = line->period == RECEIPT_PERIOD_NIGHT  ? " night"
+                             : line->period == RECEIPT_PERIOD_DAY  ? " day"
+                             : line->period == RECEIPT_PERIOD_HOUR ? " hour"
+                                                                   : "";
+        grid_addf (&grid, "%llu%s%s x %.*s%s", (unsigned long long) line->quantity, period,
+            period[0] != '\0' && line->quantity != 1 ? "s" : "", (int) line->name.len, (const char *) line->name.data,
+            line->partial ? " (in part)" : "");
         show_money (&grid, line->amount_minor, receipt->currency);
     }
     if (receipt->correction)

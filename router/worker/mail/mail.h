@@ -193,6 +193,11 @@ char *mail_stream_close (FILE *stream, char **text);
 /* A time as the zone's clocks show it; NULL is UTC. */
 int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
 
+/* Continues the line of a stay's departure with a line for each of its times of check-in and check-out. */
+void mail_write_stay_times (FILE *out, const struct mail_about *about, const struct maitred_provider *provider);
+/* Writes "Double, 2 nights" or "Soup x 2". */
+void mail_write_receipt_line (FILE *out, const char *language, const struct maitred_receipt_line *line);
+
 /* ---- mail_answers.c */
 
 /* True if a business has approved the request at another price. */
@@ -272,6 +277,14 @@ enum mail_word {
     MAIL_WORD_NUMBER,
     MAIL_WORD_TOTAL,
     MAIL_WORD_DEPARTURE,
+    MAIL_WORD_CHECK_IN, /* before a time of day */
+    MAIL_WORD_CHECK_OUT,
+    MAIL_WORD_ONE_NIGHT, /* after a number: each receipt_period in their order, singular and plural */
+    MAIL_WORD_MANY_NIGHTS,
+    MAIL_WORD_ONE_DAY,
+    MAIL_WORD_MANY_DAYS,
+    MAIL_WORD_ONE_HOUR,
+    MAIL_WORD_MANY_HOURS,
     MAIL_WORD_DISCOUNT,
     MAIL_WORD_DELIVERY,
     MAIL_WORD_TIP,

@@ -27,3 +27,31 @@ int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time)
         offset = zone->changes[i].offset_s;
     return time + offset;
 }
+
+static void write_clock (FILE *out, const char *label, unsigned minute)
+{
+    fprintf (out, "\r\n    %s %02u:%02u", label, minute / 60, minute % 60);
+}
+
+void mail_write_stay_times (FILE *out, const struct mail_about *about, const struct maitred_provider *provider)
+{
+    if (about->news != MAIL_BOOKED && about->news != MAIL_CHANGED && about->news != MAIL_REMINDER)
+        return;
+    if (provider->has_check_in_minute)
+        write_clock (out, mail_word (about->language, MAIL_WORD_CHECK_IN), provider->check_in_minute);
+    if (provider->has_check_out_minute)
+        write_clock (out, mail_word (about->language, MAIL_WORD_CHECK_OUT), provider->check_out_minute);
+}
+
+void mail_write_receipt_line (FILE *out, const char *language, const struct maitred_receipt_line *line)
+{
+    unsigned long long quantity = line->quantity;
+    unsigned period = (unsigned) line->period - MAITRED_RECEIPT_PERIOD_NIGHT;
+    if (period <= MAITRED_RECEIPT_PERIOD_HOUR - MAITRED_RECEIPT_PERIOD_NIGHT)
+        fprintf (out, "  %s, %llu %s", line->name, quantity,
+            mail_word (language, MAIL_WORD_ONE_NIGHT + 2 * period + (quantity != 1)));
+    else
+        fprintf (out, "  %s x %llu", line->name, quantity);
+    if (line->partial)
+        fprintf (out, " (%s)", mail_word (language, MAIL_WORD_IN_PART));
+}

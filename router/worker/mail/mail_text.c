@@ -204,6 +204,7 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
         put_day_number (text, " ", item->first);
         put (text, "\r\n    %s", word (text, MAIL_WORD_DEPARTURE));
         put_day_number (text, ": ", item->first + count);
+        mail_write_stay_times (text->out, about, provider);
     } else if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
         put_days (text, item_hours (about, i), item->first, count);
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
@@ -397,9 +398,7 @@ static void put_receipt (struct text *text, const struct mail_about *about)
     put_time (text, about->provider->provider->zone, receipt->at_ms);
     put (text, "\r\n\r\n");
     for (size_t i = 0; i < receipt->lines_count; i++) {
-        put (text, "  %s x %llu", receipt->lines[i].name, (unsigned long long) receipt->lines[i].quantity);
-        if (receipt->lines[i].partial)
-            put (text, " (%s)", word (text, MAIL_WORD_IN_PART));
+        mail_write_receipt_line (text->out, text->language, &receipt->lines[i]);
         put (text, ": %s\r\n", maitre_money_format (receipt->lines[i].amount_minor, receipt->currency, money));
     }
     put (text, "\r\n%s: %s\r\n",

@@ -52,12 +52,12 @@ test ("a receipt for what is paid, for what is refunded, and for what was entere
   await ask ("pay.Create", { payment, about: booking, way: "desk" });
   const receipt = await mail ("your receipt");
   assert.equal (receipt.to, email);
-  assert.match (receipt.text, /number 1, .*\r\n\r\n  Double room x 2: GBP 180\.00\r\n\r\nPaid: GBP 180\.00\r\n$/);
+  assert.match (receipt.text, /number 1, .*\r\n\r\n  Double room, 2 nights: GBP 180\.00\r\n\r\nPaid: GBP 180\.00\r\n$/);
   assert.match (receipt.text, /Reference: \w{6}, .* 2038 - .* 2038\r\n/);
   await ask ("pay.Refund", { payment, amount_minor: 500 });
   await until (async () => (await ask ("pay.Get", { payment })).payment.step, "a refund to hand over");
   await ask ("pay.Resolve", { payment, step: (await ask ("pay.Get", { payment })).payment.step.number, by_hand: true });
-  assert.match ((await mail ("your refund receipt")).text, /Double room x 2 \(in part\): GBP 5\.00\r\n\r\nRefunded: GBP 5\.00/);
+  assert.match ((await mail ("your refund receipt")).text, /Double room, 2 nights \(in part\): GBP 5\.00\r\n\r\nRefunded: GBP 5\.00/);
   await ask ("pay.Reverse", { payment });
   assert.match ((await mail ("correction of your receipt")).text, /Entered by mistake, neither paid nor refunded: GBP 175\.00/);
 });

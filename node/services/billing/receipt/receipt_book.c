@@ -49,9 +49,25 @@ struct bytes receipt_label (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX])
     return bytes_of (text, len + sizeof ELLIPSIS - 1);
 }
 
+static uint64_t period_of (struct service_call *call, const struct reservation *booked, const struct account_line *line)
+{
+    if (call->rules < RULES_5 || booked == NULL || line->shown.kind != INVOICE_LINE_KIND_ITEM)
+        return 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct offer_head head;
+        if (reserve_item_number (booked->items, i) != line->source.item ||
+            !offer_head_load (call, &booked->items[i].offer, &head) || head.kind == OFFER_KIND_TABLE)
+            continue;
+        if (head.bucket_kind == BUCKET_KIND_NIGHT)
+            return head.kind == OFFER_KIND_ROOM ? RECEIPT_PERIOD_NIGHT : RECEIPT_PERIOD_DAY;
+        return head.bucket_kind == BUCKET_KIND_HOUR ? RECEIPT_PERIOD_HOUR : 0;
+    }
+    return 0;
+}
+
 /* The sold lines, or the credit on those that the book has. */
-static void add_lines (
-    struct receipt_book *book, const struct account_state *account, const struct receipt_movement *movement, bool sold)
+static void add_lines (struct receipt_book *book, struct folio_booking booking, const struct account_state *account,
+    const struct receipt_movement *movement, bool sold)
 {
     for (size_t i = 0; i < account->lines_count; i++) {
         const struct account_line *from = account->lines[i];
@@ -67,6 +83,8 @@ static void add_lines (
             *(sold ? &line->allocated_minor : &line->credit_minor) += account->funds[f].is_captured ? from->paid[f] : 0;
         line->share_minor +=
             movement != NULL && (sold || movement->step->kind == PAY_STEP_KIND_REFUND) ? movement->shares[i] : 0;
+        if (line->period == 0)
+            line->period = period_of (book->call, booking.reservation, from);
         line->quantity += sold ? from->shown.quantity : 0;
         line->price_minor += (int64_t) account_price (from);
         line->allowed_minor += sold ? account_allowed (from) : 0;
@@ -259,7 +277,7 @@ bool receipt_book_open (struct service_call *call, struct folio_booking booking,
     const struct key key = receipt_balance_key (&book->bill);
     const bool stored = service_load (call, &key, &receipt_balance_type, &book->balance);
     if (bytes_equal (account->bill.currency, book->bill.currency)) {
-        add_lines (book, account, movement, true);
+        add_lines (book, booking, account, movement, true);
         add_dates (book, booking, account);
     }
     for (size_t i = 0; stored && i < book->balance.lines_count; i++) {
@@ -268,7 +286,7 @@ bool receipt_book_open (struct service_call *call, struct folio_booking booking,
     }
     if (!stored)
         import (book);
-    add_lines (book, account, movement, false);
+    add_lines (book, booking, account, movement, false);
     if (movement != NULL) {
         const bool by_hand = movement->step->has_tender;
         book->is_advance = movement->payment->advance;

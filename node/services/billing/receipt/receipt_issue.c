@@ -37,6 +37,8 @@ static struct receipt_line describe (const struct receipt_book_line *line, uint6
                                    : 1,
         .amount_minor = amount_minor,
         .tax_rate = was->tax_rate,
+        .has_period = line->period != 0 && all > 0,
+        .period = line->period,
         .has_partial = partial,
         .partial = partial};
 }

@@ -71,13 +71,23 @@ const Paper = ({ title, facts, children }: { title: string; facts: string; child
 
 const referenceText = (reference?: string) => reference && `${t("Reference")} ${reference}`;
 
+function lineText({ name, quantity: count, period }: Schemas["ReceiptLine"]) {
+  if (!period) return countedName(name, count);
+  const lengths = {
+    night: t("{count, plural, one {# night} other {# nights}}", { count }),
+    day: t("{count, plural, one {# day} other {# days}}", { count }),
+    hour: t("{count, plural, one {# hour} other {# hours}}", { count }),
+  };
+  return `${name}, ${lengths[period]}`;
+}
+
 export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?: string }) {
   const { number, currency } = receipt;
   const ways = { card: t("Card"), wallet: t("Wallet"), desk: t("At the business") };
   const tenders = { cash: ways.desk, terminal: ways.desk, transfer: t("Bank transfer"), imported: t("Paid earlier") };
   const lines = receipt.lines.map(line => ({
     ...line,
-    text: countedName(line.name, line.quantity),
+    text: lineText(line),
     detail: line.partial ? t("(in part)") : undefined,
   }));
   return (
