@@ -36,9 +36,17 @@ static bool has_idle_terms (const struct offer *offer)
 static bool misses_opening_hours (struct service_call *call, const struct offer *offer)
 {
     struct provider provider;
-    return offer->bucket_kind == BUCKET_KIND_HOUR && !offer->policy.has_opening_hours &&
-           offer->use.sessions_count == 0 && catalog_provider_load (call, &offer->provider, &provider) &&
-           provider.opening.times_count > 0;
+    bool by_hour = offer->bucket_kind == BUCKET_KIND_HOUR;
+    bool by_day =
+        offer->bucket_kind == BUCKET_KIND_NIGHT && (offer->kind == OFFER_KIND_HALL || offer->kind == OFFER_KIND_SPORT);
+    if (!(by_hour || by_day) || offer->policy.has_opening_hours || offer->use.sessions_count > 0 ||
+        !catalog_provider_load (call, &offer->provider, &provider) || provider.opening.times_count == 0)
+        return false;
+    uint64_t open = 0;
+    for (size_t i = 0; i < provider.opening.times_count; i++)
+        open |= provider.opening.times[i].has_days ? provider.opening.times[i].days : WEEKDAY_SET_MAX;
+    return by_hour || (open != WEEKDAY_SET_MAX && provider.kind != PROVIDER_KIND_HOTEL &&
+                          provider.kind != PROVIDER_KIND_RESTAURANT);
 }
 
 static bool is_booked_by_time (const struct offer_head *head)

@@ -28,14 +28,19 @@ struct restrictions {
     uint64_t last_set_day; /* only the policy applies after it */
 };
 
-/* A hall, band or club that is closed on a date is not let by the day either. A hotel's hours are those of its kitchen. */
+/* A hall, band or club that is closed on a date is not let by the day either. A hotel's hours are those of its kitchen.
+ * Closed weekdays bind only an offer that follows the opening hours, as with offers by the hour. */
 static const struct opening *opening_by_day (struct service_call *call, const struct offer_head *head)
 {
     if (!offer_is_by_day (head) || (head->features & OFFER_IGNORES_HOURS) != 0)
         return NULL;
     struct key key = key_entity (TABLE_PROVIDER, &head->provider);
     struct provider *provider = service_alloc (call, sizeof *provider);
-    bool applies = service_load (call, &key, &provider_type, provider) && provider->opening.exceptions_count > 0 &&
+    if (!service_load (call, &key, &provider_type, provider))
+        return NULL;
+    if ((head->features & OFFER_FOLLOWS_HOURS) == 0)
+        provider->opening.times_count = 0;
+    bool applies = provider->opening.times_count + provider->opening.exceptions_count > 0 &&
                    provider->kind != PROVIDER_KIND_HOTEL && provider->kind != PROVIDER_KIND_RESTAURANT;
     return applies ? &provider->opening : NULL;
 }

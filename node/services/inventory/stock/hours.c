@@ -192,7 +192,7 @@ uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms)
 
 bool hours_closes_date (const struct opening *opening, uint64_t day)
 {
-    return is_exception (opening, day) && latest_end (opening, day, DAY_MINUTES) == 0;
+    return (opening->times_count > 0 || is_exception (opening, day)) && latest_end (opening, day, DAY_MINUTES) == 0;
 }
 
 static uint64_t day_start_minute (const struct provider *provider, uint64_t day)

@@ -46,7 +46,7 @@ bool hours_is_open (const struct hours *hours, uint64_t bucket);
 /* True when it may not, and an exception covers the bucket's day. */
 bool hours_is_closed_by_date (const struct hours *hours, uint64_t bucket);
 
-/* Whether an exception closes the whole day. */
+/* Whether an exception or the weekly hours close the whole day. */
 bool hours_closes_date (const struct opening *opening, uint64_t day);
 
 /* Whether a provider's record may have these exceptions. */

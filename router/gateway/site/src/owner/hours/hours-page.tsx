@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
@@ -11,7 +12,17 @@ import { nounOf } from "../parts/nouns";
 import { saveProvider } from "../parts/patch";
 import { Advanced, FormSection, Rows, Section } from "../parts/section";
 import { SettingsPage } from "../settings/frame";
-import { clockText, minutesOf, PeriodFields, periodsOf, timesOf, WeeklyHours, type Period } from "./weekly";
+import { Clashes } from "./clashes";
+import {
+  clockText,
+  closedWeekdays,
+  minutesOf,
+  PeriodFields,
+  periodsOf,
+  timesOf,
+  WeeklyHours,
+  type Period,
+} from "./weekly";
 
 /** One entry for each range of days, with all its periods. */
 function rangesOf(exceptions: Schemas["OpeningException"][]) {
@@ -30,6 +41,7 @@ function SpecialDays() {
   const blank = { first: "", last: "", periods: [] as Period[] };
   const { draft, bind, change } = useDraft(blank);
   const ranges = rangesOf(opening?.exceptions ?? []);
+  const last = draft.last || draft.first;
   const add = async () => {
     const hours = draft.periods.length > 0 ? { times: draft.periods.map(minutesOf) } : { closed: true };
     await write(
@@ -43,7 +55,7 @@ function SpecialDays() {
   return (
     <Section
       title={t("Closed days and special hours")}
-      help={t("They replace the weekly hours. Existing bookings stay, so check them yourself.")}
+      help={t("They replace the weekly hours. Existing bookings stay, and are listed here.")}
     >
       {ranges.length > 0 && (
         <Table label={t("Special days")}>
@@ -70,6 +82,10 @@ function SpecialDays() {
           </tbody>
         </Table>
       )}
+      {ranges.map(
+        ({ first_day, last_day }) =>
+          last_day >= today(zone) && <Clashes key={first_day + last_day} first_day={first_day} last_day={last_day} />,
+      )}
       <Form onSubmit={add} submit={draft.periods.length > 0 ? t("Set these hours") : t("Close on these days")}>
         <div class="owner-fields">
           <TextField label={t("First day")} type="date" required min={today(zone)} {...bind("first")} />
@@ -81,6 +97,7 @@ function SpecialDays() {
             {...bind("last")}
           />
         </div>
+        {draft.first >= today(zone) && last >= draft.first && <Clashes first_day={draft.first} last_day={last} />}
         <Rows
           noun={nounOf(t("special hours|special hours"))}
           max={4}
@@ -99,18 +116,27 @@ export default function HoursPage() {
   const provider = useProvider();
   const { id, opening, kind } = provider;
   const { draft, bind } = useDraft({ periods: periodsOf(opening), last_orders_minutes: opening?.last_orders_minutes });
+  const [wasClosed] = useState(closedWeekdays(draft.periods));
+  const closing = closedWeekdays(draft.periods).filter(day => !wasClosed.includes(day));
   const save = () =>
     saveProvider(id, { opening: { times: timesOf(draft.periods), last_orders_minutes: draft.last_orders_minutes } });
   return (
     <SettingsPage title={t("Opening hours")}>
       {kind !== "restaurant" && (
         <p class="notice info">
-          <Linked
-            href={staffUrl(provider, "/rates")}
-            text={t(
-              "These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To stop selling whole days, close the dates under <a>Rates</a>.",
-            )}
-          />
+          {kind === "hotel" || kind === "other" ? (
+            <Linked
+              href={staffUrl(provider, "/rates")}
+              text={t(
+                "These hours limit what is booked by the hour. To stop selling whole days, close the dates under <a>Rates</a>.",
+              )}
+            />
+          ) : (
+            <Linked
+              href={staffUrl(provider, "/settings/offers")}
+              text={t("The booking rules of <a>each offer</a> say whether it follows these days and hours.")}
+            />
+          )}
         </p>
       )}
       <FormSection
@@ -122,6 +148,7 @@ export default function HoursPage() {
       >
         <WeeklyHours {...bind("periods")} />
         <p class="muted">{t("Existing bookings stay, even outside new hours. Move or cancel them yourself.")}</p>
+        {closing.length > 0 && <Clashes on={closing} />}
         <Advanced about={kind === "restaurant" ? t("last orders") : t("last start")}>
           <div class="owner-fields">
             <NumberField

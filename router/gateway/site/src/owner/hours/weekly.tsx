@@ -69,8 +69,11 @@ function nextPeriod(last: Period | undefined): Period {
   return minutesOf(last).to_minute < 18 * 60 ? { ...last, opens: "18:00", closes: "22:00" } : last;
 }
 
+export const closedWeekdays = (periods: Period[]) =>
+  weekdays.filter(day => periods.length > 0 && periods.every(({ days = weekdays }) => !days.includes(day)));
+
 export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChange: (periods: Period[]) => void }) {
-  const closed = weekdays.filter(day => value.every(({ days = weekdays }) => !days.includes(day)));
+  const closed = closedWeekdays(value);
   return (
     <>
       {value.length === 0 && <p class="notice">{t("No hours are set, so you are always open.")}</p>}
@@ -88,9 +91,7 @@ export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChan
           </>
         )}
       </Rows>
-      {value.length > 0 && closed.length > 0 && (
-        <p>{t("Closed on: {days}", { days: closed.map(weekdayName).join(", ") })}</p>
-      )}
+      {closed.length > 0 && <p>{t("Closed on: {days}", { days: closed.map(weekdayName).join(", ") })}</p>}
     </>
   );
 }

@@ -82,6 +82,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const currency = like?.currency ?? draft.currency;
   const slot_minutes = draft.period !== "slot" ? undefined : isTable ? 15 : 30;
   const timing = { kind, bucket_kind: draft.period, slot_minutes };
+  // A band plays elsewhere, and a table has the rule of last orders.
+  const followsHours = kind === "hall" || kind === "sport" || (kind === "other" && draft.period !== "night");
   const created = useRef<string | undefined>(undefined);
   const calendars = sharingOptions(
     provider,
@@ -106,8 +108,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     const { tax_rate, people, approval, price_minor = 0, capacity = 1 } = draft;
     const names = usual.units ? unitNames(draft.units) : [];
     const name = isTable ? t("Table for {people}", { people }) : draft.name.trim();
-    // A band plays elsewhere, and a table has the rule of last orders.
-    const opening_hours = draft.period === "night" || isTable || kind === "band" ? undefined : !draft.anyTime;
+    const opening_hours = followsHours ? !draft.anyTime : undefined;
     const use = draft.after_minutes
       ? { after_minutes: draft.after_minutes, day_period: needsDayPeriod ? draft.day_period : undefined }
       : undefined;
@@ -195,7 +196,10 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
           onChange={bind("sharing").onChange}
         />
       )}
-      {!isTable && draft.period !== "night" && (
+      {followsHours && draft.period === "night" && (
+        <Checkbox label={t("Guests can also book days on which you are closed")} {...bind("anyTime")} />
+      )}
+      {followsHours && draft.period !== "night" && (
         <Checkbox
           label={t("Guests can book at any time of day")}
           hint={t("Also outside your opening hours and on closed days.")}

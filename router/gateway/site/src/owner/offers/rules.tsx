@@ -1,4 +1,4 @@
-import { useProvider } from "@/api/provider";
+import { isVenue, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { readAll } from "@/api/client";
 import type { Offer } from "@/api/types";
@@ -24,6 +24,8 @@ export function Rules({ offer }: { offer: Offer }) {
     ),
   );
   const period = periodNoun(offer);
+  const byDay =
+    isVenue(useProvider()) && offer.bucket_kind === "night" && ["hall", "sport", "band"].includes(offer.kind);
   return (
     <FormSection
       title={t("Booking rules")}
@@ -45,17 +47,19 @@ export function Rules({ offer }: { offer: Offer }) {
           hint={t("The booking form on your own web site needs this.")}
           {...bind("guests")}
         />
-        {(offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
+        {(byDay || offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
           <SelectField
             label={t("Guests can book")}
             options={[
               [
                 "",
-                offer.bucket_kind === "hour"
-                  ? t("At any time, except on closed days")
-                  : t("To start within opening hours"),
+                byDay
+                  ? t("On any weekday, except on closed dates")
+                  : offer.bucket_kind === "hour"
+                    ? t("At any time, except on closed days")
+                    : t("To start within opening hours"),
               ],
-              ["true", t("Only within opening hours")],
+              ["true", byDay ? t("Only on days on which you are open") : t("Only within opening hours")],
               ["false", t("At any time, also on closed days")],
             ]}
             value={String(draft.opening_hours ?? "")}

@@ -1,7 +1,8 @@
 import { useState } from "preact/hooks";
-import { isRefusal, write } from "@/api/client";
+import { isRefusal, read, write } from "@/api/client";
 import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
 import { t } from "@/lib/i18n";
 import { PartyDeposit } from "@/restaurant/settings/party-deposit";
 import { Form, useAction } from "@/ui/action";
@@ -41,10 +42,10 @@ export function Continue({ done, onNext }: StepProps & { done: boolean }) {
   );
 }
 
-export function DetailsStep({ onNext }: StepProps) {
+function DetailsForm({ onNext, email }: StepProps & { email?: string }) {
   const provider = useProvider();
   const { id } = provider;
-  const { draft, bind } = useContactDraft(provider);
+  const { draft, bind } = useContactDraft({ ...provider, email: provider.email ?? email });
   const times = useStayTimes(provider, { check_in_minute: 15 * 60, check_out_minute: 11 * 60 });
   const [short_name, setShortName] = useState(provider.short_name ?? slugOf(provider.name, 40));
   const save = async () => {
@@ -67,6 +68,17 @@ export function DetailsStep({ onNext }: StepProps) {
   );
 }
 
+/** The owner's own address is suggested until this step is saved, which gives the business its short name. */
+export function DetailsStep({ onNext }: StepProps) {
+  const { short_name } = useProvider();
+  const { login } = useSession();
+  const query = useQuery(
+    async () => ({ own: login && !short_name ? await read("/v1/users/{login}/profile", { login }) : undefined }),
+    [login],
+  );
+  return <Loaded query={query}>{({ own }) => <DetailsForm onNext={onNext} email={own?.profile.email} />}</Loaded>;
+}
+
 export function HoursStep({ onNext }: StepProps) {
   const { id, kind, opening } = useProvider();
   const usual = [{ opens: kind === "restaurant" ? "12:00" : "08:00", closes: "22:00" }];
@@ -82,11 +94,6 @@ export function HoursStep({ onNext }: StepProps) {
     >
       <Form onSubmit={save} submit={t("Save and continue")}>
         <WeeklyHours value={periods} onChange={setPeriods} />
-        {kind === "conference_hall" && (
-          <small>
-            {t("A hall that you let by the whole day can be booked on any day, until you close days under Rates.")}
-          </small>
-        )}
       </Form>
     </Section>
   );
@@ -108,6 +115,11 @@ export function OffersStep({ onNext }: StepProps) {
     if (restaurant && !provider.seating?.turn_times?.length)
       await saveProvider(provider.id, { seating: { turn_times: usualTurnTimes } });
   };
+  // On a phone, the list that confirms the new offer is above the screen.
+  const show = (id: string) => {
+    setAdded(id);
+    scrollTo(0, 0);
+  };
   const title = restaurant
     ? t("Which tables do you have?")
     : provider.kind === "hotel"
@@ -126,7 +138,7 @@ export function OffersStep({ onNext }: StepProps) {
           <Section title={title} help={help}>
             {offers.length > 0 && <OfferTable offers={offers} name={offer => offer.name} />}
             {offers.length > 0 && <h3>{t("Add more, or continue below")}</h3>}
-            <NewOffer key={added} others={offers} prepare={prepare} onAdded={setAdded} />
+            <NewOffer key={added} others={offers} prepare={prepare} onAdded={show} />
           </Section>
           {restaurant && offers.length > 0 && <PartyDeposit types={offers} />}
           <Continue done={offers.length > 0} onNext={onNext} />
