@@ -19,6 +19,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "settings have one Save and the words of their trade" { browse settings; }
 
 @test "staff notice what needs them, and write to guests" { browse notice; }
+@test "a new business gets through its first day" { browse first_day; }
 
 @test "owners undo changes, and businesses are suspended and deleted" { browse owner_changes; }
 @test "legal texts, second factors, invitations, and the export and erasure of guests' data" { browse privacy; }

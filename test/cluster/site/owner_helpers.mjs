@@ -74,9 +74,9 @@ export async function withWorker (options, work) {
 }
 
 /** `work` gets a function that waits for a mail. */
-export async function withMail (work) {
+export async function withMail (work, options = []) {
   const server = await mailServer ();
-  await withWorker ([`--mail ${server.url}`, "--mail-from desk@example.com"], async () => {
+  await withWorker ([`--mail ${server.url}`, "--mail-from desk@example.com", ...options], async () => {
     await until (async () => (await api ("GET", "/v1/login/options")).mail, "the worker leads");
     await work ((to, subject) => until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject)), subject));
   });

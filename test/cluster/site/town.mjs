@@ -1,7 +1,7 @@
 // The sample town fills the pages that the manual shows. With $HELP_PICTURES, this saves their pictures.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { api, checkPage, day, settled, task, visit } from "./browser.mjs";
+import { api, checkPage, day, phone, settled, task, visit } from "./browser.mjs";
 
 const { BIN, HELP_PICTURES } = process.env;
 const as = login => ({ user: { login, password: "open sesame" }, timezoneId: "Europe/London" });
@@ -24,8 +24,13 @@ async function show (page, name, path, text) {
 task ("the sample town fills the guest's, the desk's and the restaurant's pages", async () => {
   const hotel = await staffUrl ("seaview"), restaurant = await staffUrl ("copper-pot");
   await show (await visit (`/search?from=${day (14)}&to=${day (16)}&adults=2`), "search", "", "Double room");
+  const { access_token } = await api ("POST", "/v1/login", as ("guest").user, "");
+  const talk = await api ("POST", `/v1/providers/${hotel.split ("/")[2]}/conversation`, { login: "guest" }, access_token);
+  await api ("POST", `/v1/conversations/${talk.id}/messages`, { text: "Could we have a cot in the room?" }, access_token);
   const desk = await visit (`${hotel}/today`, as ("hotelier"));
+  await desk.getByRole ("region", { name: "Needs you" }).getByText ("cot").waitFor ();
   await show (desk, "today", "", "Arrivals");
+  await api ("POST", `/v1/conversations/${talk.id}/read`, { read: 1 }, (await api ("POST", "/v1/login", as ("hotelier").user, "")).access_token);
   await desk.getByRole ("rowheader").getByRole ("link").first ().click ();
   await show (desk, "booking", "", "Folio");
   await show (desk, "plan", `${hotel}/plan`, "Painting");
@@ -43,6 +48,22 @@ task ("the sample town fills the guest's, the desk's and the restaurant's pages"
   await show (cook, "tables", `${restaurant}/tables`, "41");
   await show (cook, "menu", `${restaurant}/settings/menu`, "Starters");
 }, { sample: true });
+
+task ("a phone shows the staff's lists without scrolling sideways", async () => {
+  const cut = [];
+  for (const [name, login, paths] of [
+    ["seaview", "hotelier", ["today", "today?list=house", "bookings", "housekeeping", "extras", "invoices", "till", "messages", "settings/offers", "settings/staff", "settings/promotions"]],
+    ["copper-pot", "cook", ["kitchen", "orders", "dishes", "deliveries", "bookings", "settings/menu", "settings/tables"]],
+  ]) {
+    const root = await staffUrl (name), page = await visit (root, { ...as (login), viewport: phone });
+    for (const path of paths) {
+      await page.goto (`${root}/${path}`);
+      await settled (page);
+      if (await page.locator ("html, .scroll, .tabs").evaluateAll (all => all.some (one => one.scrollWidth > one.clientWidth))) cut.push (`${name}/${path}`);
+    }
+  }
+  assert.deepEqual (cut, []);
+});
 
 task ("every released address of the help leads to its page and picture", async () => {
   const page = await visit ("/");

@@ -1,6 +1,6 @@
 // The parts that most pages are made of.
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Pages, Query } from "@/api/query";
 import type { Schemas } from "@/api/types";
@@ -98,15 +98,8 @@ export function Tabs({
   const { path } = useLocation();
   const matching = tabs.map(([url]) => url).filter(url => `${path}/`.startsWith(`${url}/`));
   const selected = current ?? matching.sort((a, b) => b.length - a.length)[0];
-  const bar = useRef<HTMLElement>(null);
-  // On a phone the bar scrolls sideways, and the selected tab may be beyond its edge.
-  useEffect(() => {
-    const tab = bar.current?.querySelector("[aria-current]")?.getBoundingClientRect();
-    const box = bar.current?.getBoundingClientRect();
-    if (tab && box) bar.current?.scrollBy((tab.left + tab.right - box.left - box.right) / 2, 0);
-  }, [selected, tabs.length]);
   return (
-    <nav ref={bar} class="tabs no-print" aria-label={label}>
+    <nav class="tabs no-print" aria-label={label}>
       {tabs.map(([url, text]) => (
         <a key={url} href={url} aria-current={url === selected ? "page" : undefined}>
           {text}
@@ -116,9 +109,9 @@ export function Tabs({
   );
 }
 
-/** A table that scrolls sideways on a narrow screen. The children are its thead and tbody. */
-export const Table = ({ label, children }: { label: string; children: ComponentChildren }) => (
-  <div class="scroll" role="region" aria-label={label} tabIndex={0}>
+/** A table that scrolls sideways on a narrow screen, unless each row `wraps`. The children are its thead and tbody. */
+export const Table = ({ label, wraps, children }: { label: string; wraps?: boolean; children: ComponentChildren }) => (
+  <div class={wraps ? "scroll wraps" : "scroll"} role="region" aria-label={label} tabIndex={0}>
     <table>{children}</table>
   </div>
 );

@@ -84,7 +84,7 @@ export function History({ booking: { id, unit_moves = [], offers } }: { booking:
       ...moves,
     ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
   return (
-    <section class="card stack" aria-label={t("History")}>
+    <section class="card stack desk-history" aria-label={t("History")}>
       <h2>{t("History")}</h2>
       <Loaded query={query}>
         {entries => (

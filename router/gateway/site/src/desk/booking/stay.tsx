@@ -46,10 +46,8 @@ function AssignForm({
   const options = units.map(({ name, offer, dirty }) => {
     const other = occupant(name);
     const type = plan.offers.find(one => one.offer === offer)?.name;
-    return [
-      name,
-      `${name}: ${type}, ${other ? (other.guest ?? t("taken")) : t("free")}${dirty ? `, ${t("dirty")}` : ""}`,
-    ] as const;
+    const state = other ? (other.guest ?? t("taken")) : assignment.units.includes(name) ? t("assigned now") : t("free");
+    return [name, `${name}: ${type}, ${state}${dirty ? `, ${t("dirty")}` : ""}`] as const;
   });
   const other = occupant(draft.unit);
   const chosen = units.find(unit => unit.name === draft.unit);

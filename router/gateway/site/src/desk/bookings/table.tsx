@@ -62,7 +62,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
   const startClass = actions && nightly ? "wide-only" : undefined;
   return (
     <div class="desk-rows" onKeyDown={followArrowKeys}>
-      <Table label={label}>
+      <Table label={label} wraps>
         <thead>
           <tr>
             <th>{t("Guest")}</th>
@@ -88,7 +88,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
                   </span>
                 )}
               </th>
-              <td class="desk-clip">
+              <td class="desk-clip" data-label={unitsText(booking) ? unitWord(provider).Noun : undefined}>
                 {provider.kind === "band" ? booking.contact?.venue : unitsText(booking)}{" "}
                 {booking.stage === "confirmed" && booking.assignments?.some(one => one.dirty) && actions && (
                   <Badge tone="warning">{t("Dirty")}</Badge>
@@ -106,7 +106,10 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
               <td class="wide-only">{bookedLengthText(booking)}</td>
               {nightly && <td class="wide-only">{momentText(booking.to, provider.zone)}</td>}
               <td class="number wide-only">{guestCount(booking)}</td>
-              <td class="number">
+              <td
+                class="number"
+                data-label={booking.due_minor && !booking.replaces ? t("Balance ## of a booking") : undefined}
+              >
                 <Balance booking={booking} />
               </td>
               <td>

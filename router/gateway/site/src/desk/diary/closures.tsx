@@ -37,7 +37,7 @@ function AffectedList({ affected: { bookings, remaining, kept }, offers }: { aff
   if (bookings.length + unlisted === 0) return <p class="notice success">{t("No booking is affected.")}</p>;
   return (
     <>
-      <Table label={t("Affected bookings")}>
+      <Table wraps label={t("Affected bookings")}>
         <thead>
           <tr>
             <th>{t("Guest")}</th>

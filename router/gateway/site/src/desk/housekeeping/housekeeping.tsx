@@ -95,7 +95,7 @@ export default function Housekeeping() {
               </Empty>
             ) : (
               <div class="desk-rows" onKeyDown={followArrowKeys}>
-                <Table label={t("Housekeeping")}>
+                <Table wraps label={t("Housekeeping")}>
                   <thead>
                     <tr>
                       <th>{t("Room")}</th>

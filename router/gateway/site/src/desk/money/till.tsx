@@ -53,7 +53,7 @@ function Takings({ shift, title }: { shift: Shift; title: string }) {
   return (
     <>
       {shift.lines.length > 0 && (
-        <Table label={title}>
+        <Table wraps label={title}>
           <thead>
             <tr>
               <th>{t("Clerk")}</th>
@@ -72,8 +72,8 @@ function Takings({ shift, title }: { shift: Shift; title: string }) {
                   <Clerk of={line} />
                 </td>
                 <td>{methodName(line)}</td>
-                {columns.map(([name]) => (
-                  <td key={name} class="number">
+                {columns.map(([name, head]) => (
+                  <td key={name} class="number" data-label={head}>
                     {money(line[name], shift.currency)}
                   </td>
                 ))}

@@ -7,7 +7,7 @@ import type { Offer, Schemas } from "@/api/types";
 import { addDays, formatAs, formatShortDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { localAmountText } from "@/lib/money";
-import { nouns } from "@/owner/parts/nouns";
+import { periodNoun } from "@/owner/parts/words";
 import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page, Table } from "@/ui/page";
 import { DayPicker, isWeekend, useDay } from "../shared/days";
@@ -96,10 +96,7 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                 <br />
                 <small>
                   {cells[0] &&
-                    t("{amount} per {noun}", {
-                      ...nouns[cells[0].offer.bucket_kind === "pool" ? "item" : cells[0].offer.bucket_kind](),
-                      amount: cells[0].offer.currency,
-                    })}
+                    t("{amount} per {noun}", { ...periodNoun(cells[0].offer), amount: cells[0].offer.currency })}
                 </small>
               </th>
               {cells.map((cell, index) => {

@@ -188,7 +188,7 @@ export default function Members() {
           members.length === 0 ? (
             <Empty>{find ? t("No member matches.") : t("There are no members yet.")}</Empty>
           ) : (
-            <Table label={t("Memberships")}>
+            <Table wraps label={t("Memberships")}>
               <thead>
                 <tr>
                   <th>{t("Name")}</th>

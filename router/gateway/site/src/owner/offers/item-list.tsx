@@ -65,7 +65,7 @@ export function ItemList<Item extends Coded>({
   return (
     <Section title={noun.Nouns} help={help} action={add}>
       {items.length > 0 && (
-        <Table label={t("List of {nouns}", noun)}>
+        <Table wraps label={t("List of {nouns}", noun)}>
           <tbody>
             {items.map(item => (
               <tr key={item.code}>

@@ -15,7 +15,7 @@ export function StateBadge({ offer }: { offer: Offer }) {
 
 export function OfferTable({ offers, name }: { offers: Offer[]; name: (offer: Offer) => ComponentChildren }) {
   return (
-    <Table label={t("Offers")}>
+    <Table wraps label={t("Offers")}>
       <thead>
         <tr>
           <th>{t("Name")}</th>

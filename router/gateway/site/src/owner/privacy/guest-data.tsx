@@ -144,7 +144,7 @@ function Log() {
     <Section title={t("Exports and erasures")}>
       <PagedList pages={pages} empty={t("Nobody has exported or erased guests' data.")}>
         {entries => (
-          <Table label={t("Guests' data")}>
+          <Table wraps label={t("Guests' data")}>
             <thead>
               <tr>
                 <th>{t("Time")}</th>

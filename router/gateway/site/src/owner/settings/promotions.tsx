@@ -127,7 +127,9 @@ function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }
         {limits.join("; ") || t("Always")}
         {discount.for_orders && `; ${t("also for food orders")}`}
       </td>
-      <td class="nowrap">{max_uses === undefined ? uses : t("{uses} of {max_uses}", { uses, max_uses })}</td>
+      <td class="nowrap" data-label={t("Used")}>
+        {max_uses === undefined ? uses : t("{uses} of {max_uses}", { uses, max_uses })}
+      </td>
       <td class="owner-actions">
         <ActionButton class="small" label={t("Edit {code}", { code })} onClick={onEdit}>
           {t("Edit")}
@@ -162,7 +164,7 @@ export default function PromotionsPage() {
       <Section title={t("Your codes")} help={t("Guests enter a code when they book.")}>
         <PagedList pages={pages} empty={t("No promotion codes yet.")}>
           {promotions => (
-            <Table label={t("Codes")}>
+            <Table wraps label={t("Codes")}>
               <thead>
                 <tr>
                   <th>{t("Code")}</th>

@@ -213,7 +213,7 @@ export default function StaffPage() {
                 )}
               </p>
             ) : (
-              <Table label={t("Members ## of the staff")}>
+              <Table wraps label={t("Members ## of the staff")}>
                 <thead>
                   <tr>
                     <th>{t("Name")}</th>

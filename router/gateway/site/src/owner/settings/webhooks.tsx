@@ -139,7 +139,7 @@ export default function WebhooksPage() {
             hooks.length === 0 ? (
               <Empty>{t("No webhooks yet.")}</Empty>
             ) : (
-              <Table label={t("List of webhooks")}>
+              <Table wraps label={t("List of webhooks")}>
                 <tbody>
                   {hooks.map(hook => (
                     <HookRow key={hook.id} hook={hook} onSecret={() => setDialog(hook)} />

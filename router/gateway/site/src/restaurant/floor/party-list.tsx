@@ -23,7 +23,7 @@ const Deposit = ({ reservation: { total_minor, fee_minor, due_minor, currency } 
 export function PartyList({ parties, zone, onOpen }: Props) {
   if (parties.length === 0) return <Empty>{t("No parties to show.")}</Empty>;
   return (
-    <Table label={t("Parties")}>
+    <Table wraps label={t("Parties")}>
       <thead>
         <tr>
           <th>{t("Time")}</th>
@@ -47,7 +47,7 @@ export function PartyList({ parties, zone, onOpen }: Props) {
               {party.hasDeposit && <Deposit reservation={party.reservation} />}
               {party.reservation.note && <small class="user-text">{party.reservation.note}</small>}
             </td>
-            <td>
+            <td data-label={t("Table")}>
               {tablesText(party) || "–"} <SeatsBadge party={party} />
             </td>
             <td>

@@ -152,7 +152,7 @@ export default function DishesPage() {
           shown.length === 0 ? (
             <Empty>{q ? t("No dish matches.") : t("There are no dishes yet.")}</Empty>
           ) : (
-            <Table label={t("Dishes by section")}>
+            <Table wraps label={t("Dishes by section")}>
               {bySection(shown, row => row.section).map(([section, those]) => (
                 <tbody key={section}>
                   <tr>

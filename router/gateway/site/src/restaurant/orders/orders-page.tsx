@@ -71,7 +71,7 @@ export default function OrdersPage() {
     <Page title={t("Orders")} actions={actions}>
       <PagedList pages={pages} empty={find || state ? t("No order matches.") : t("There are no orders yet.")}>
         {orders => (
-          <Table label={t("All orders")}>
+          <Table wraps label={t("All orders")}>
             <thead>
               <tr>
                 <th>{t("Order")}</th>

@@ -117,7 +117,7 @@ export default function MenuSettings() {
   );
   const isShown = (dish: Offer) => matches(q, dish.name, dish.dish?.section);
   const table = (
-    <Table label={t("Dishes by section")}>
+    <Table wraps label={t("Dishes by section")}>
       {grouped
         .filter(([, rows]) => rows.some(isShown))
         .map(([section, rows]) => (
