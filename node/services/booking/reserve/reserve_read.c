@@ -148,7 +148,7 @@ void reserve_get_read (struct service_call *call)
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 
-/* The desk marks a customer who has no account by the beginning of their id. Any other id that it names could be that of
+/* The desk marks a customer without an account by the start of their id. Any other id that it names could be that of
  * an account or API key, now or later, and a link would then have its wallet and its rights. */
 static bool is_caller (const struct service_call *call, const struct id *customer)
 {
