@@ -123,6 +123,32 @@ static void test_account__says_when_an_undo_cannot_restore_all_goodwill (void **
     assert_int_equal (reply.changes[0].outcome, UNDO_OUTCOME_PARTLY);
 }
 
+static void test_account__leaves_goodwill_on_a_firms_fee_through_a_cancellation (void **state)
+{
+    (void) state;
+    uint64_t night_and_fee[] = {1, 3};
+    const struct reserve_item twins[] = {
+        world_item (&twin, today, 1, 1), world_item (&twin, today + 1, 1, 1), world_item (&twin, today + 2, 1, 1)};
+    const struct id stay = book_items (&alice, twins, 2), payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment);
+    (void) hand_back (payment);
+    assert_int_equal (world_move (w, &alice, &stay, twins, 3), STATUS_OK);
+    assert_int_equal (world_move (w, &alice, &stay, twins + 1, 2), STATUS_OK);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Acme")), SET (separate, true),
+        SET (lines, night_and_fee), .lines_count = 2);
+    const struct bill was = bill (stay);
+    assert_true (was.due_minor == 11000 && was.separate_due_minor == 0);
+    const uint64_t since_ms = w->now_ms += 1000;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    assert_int_equal (bill (stay).due_minor, 1100);
+    assert_int_equal (bill (stay).separate_due_minor, 0);
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .starts_ms = since_ms, .ends_ms = w->now_ms + 1),
+        STATUS_OK);
+    assert_int_equal (bill (stay).due_minor, was.due_minor);
+    assert_int_equal (bill (stay).separate_due_minor, 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
@@ -136,6 +162,7 @@ int main (void)
         TEST (test_account__enters_a_reversed_payment_again_as_it_was),
         TEST (test_account__enters_a_reversed_payment_again_for_its_payer),
         TEST (test_account__says_when_an_undo_cannot_restore_all_goodwill),
+        TEST (test_account__leaves_goodwill_on_a_firms_fee_through_a_cancellation),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

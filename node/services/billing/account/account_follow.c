@@ -94,9 +94,12 @@ static uint64_t own_allowance (const struct account_line *line)
     return account_allowed (line) - line->carried_minor;
 }
 
-static void pass_allowance (struct account_line *from, struct account_line *to)
+/* Returns how much has passed. */
+static uint64_t pass_allowance (struct account_line *from, struct account_line *to, uint64_t most)
 {
-    pour (from->allowed, to->allowed, to->allowed_count, amount_less (account_price (to), own_allowance (to)));
+    const uint64_t before = own_allowance (to);
+    pour (from->allowed, to->allowed, to->allowed_count, amount_min (most, amount_less (account_price (to), before)));
+    return own_allowance (to) - before;
 }
 
 static void lapse (struct account_line *line, uint64_t kept_minor)
@@ -117,8 +120,8 @@ static bool has_grown (const struct account_state *account, const struct account
     return (uint64_t) account->lines[i]->shown.amount_minor > match->parts[i].inherited_minor;
 }
 
-/* Whether the fees that stay carry all allowances of the lines that were unsold already. */
-static bool is_all_carried (const struct account_state *account, const struct account_match *match)
+/* Of the allowances of the lines that were unsold already, what the fees that stay do not carry. */
+static uint64_t uncarried (const struct account_state *account, const struct account_match *match)
 {
     uint64_t carried = 0, needed = 0;
     for (size_t i = 0; i < account->lines_count; i++)
@@ -128,47 +131,78 @@ static bool is_all_carried (const struct account_state *account, const struct ac
         carried += amount_min (old->carried_minor, amount_less ((uint64_t) old->shown.amount_minor, origin->left));
         needed += old->sold ? origin->fee_minor : own_allowance (old);
     }
-    return carried >= needed;
+    return amount_less (needed, carried);
 }
 
-/* An allowance follows its item, not its nights. Of a dish, the portions that are taken off have it first. */
-static void pass_to_item (struct account_state *account, const struct account_match *match,
-    const struct account_origin *origin, bool is_carried)
+/* Of a dish, the portions that are taken off have the allowance first. Returns how much has passed. */
+static uint64_t pass_to_heirs (const struct account_state *account, const struct account_origin *origin)
 {
     struct account_line *old = origin->line;
+    uint64_t passed = 0;
     if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
         lapse (old,
             amount_less (own_allowance (old), amount_share (account_price (old), origin->left, old->shown.quantity)));
     for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next) {
-        pass_allowance (old, heir->line);
+        passed += pass_allowance (old, heir->line, UINT64_MAX);
         (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
     }
     old->carried_minor = 0;
-    /* What a fee carries stays there as long as the fee does. */
-    const bool passes = old->sold ? old->source.item != 0 : !is_carried;
-    for (size_t i = 0; passes && i < account->lines_count && own_allowance (old) > 0; i++) {
+    return passed;
+}
+
+/* An allowance follows its item, not its nights. Returns what is left of `most`. */
+static uint64_t pass_to_item (
+    struct account_state *account, const struct account_match *match, struct account_line *old, uint64_t most)
+{
+    for (size_t i = 0; most > 0 && i < account->lines_count && own_allowance (old) > 0; i++) {
         struct account_line *line = account->lines[i];
         if ((old->sold || has_grown (account, match, i)) && line->payer == old->payer &&
             line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)) &&
             (old->source.item != 0 || line->shown.tax_rate == old->shown.tax_rate))
-            pass_allowance (old, line);
+            most -= pass_allowance (old, line, most);
     }
-    if (old->sold)
-        lapse (old, origin->fee_minor);
+    return most;
 }
+
+/* What a fee carries stays there as long as the fee does. The rest returns, beginning with what was given up last. */
+static void pass_to_sold (struct account_state *account, const struct account_match *match)
+{
+    uint64_t returning = uncarried (account, match);
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
+        struct account_line *old = origin->line;
+        const uint64_t passed = pass_to_heirs (account, origin);
+        if (old->sold) {
+            (void) pass_to_item (account, match, old, old->source.item != 0 ? UINT64_MAX : 0);
+            lapse (old, origin->fee_minor);
+        } else {
+            returning = amount_less (returning, passed);
+        }
+    }
+    for (size_t i = match->count; i-- > 0;)
+        if (!match->origins[i].line->sold)
+            returning = pass_to_item (account, match, match->origins[i].line, returning);
+}
+
+/* How much more a line can carry, and the part of that which it carried before the change. */
+struct spare {
+    uint64_t all_minor, old_minor;
+};
 
 /* Fees carry what is left, those of the same payer first, and old fees go on carrying before new ones do. If one has
  * fallen, its share passes to the nights that have taken its place. The rest lapses. */
 static void carry (
-    struct account_state *account, const struct account_match *match, struct account_line *old, uint64_t *room)
+    struct account_state *account, const struct account_match *match, struct account_line *old, struct spare *spare)
 {
     const uint64_t all = own_allowance (old);
     uint64_t left = all;
     for (size_t k = old->sold ? 2 * account->lines_count : 0; k < 4 * account->lines_count && left > 0; k++) {
         const size_t i = k % account->lines_count, round = k / account->lines_count;
-        if ((round >= 2 || !has_grown (account, match, i)) &&
-            (round % 2 == 1 || account->lines[i]->payer == old->payer))
-            left -= amount_move (&room[i], &account->lines[i]->carried_minor, left);
+        if (round % 2 == 0 && account->lines[i]->payer != old->payer)
+            continue;
+        const uint64_t moved = amount_move (&spare[i].all_minor, &account->lines[i]->carried_minor,
+            round < 2 ? amount_min (left, spare[i].old_minor) : left);
+        spare[i].old_minor -= round < 2 ? moved : 0;
+        left -= moved;
     }
     for (size_t i = 0; i < account->lines_count && left > 0; i++) {
         struct account_line *line = account->lines[i];
@@ -181,18 +215,20 @@ static void carry (
 
 static void pass_allowances (struct account_state *account, const struct account_match *match)
 {
-    uint64_t room[ACCOUNT_SOLD_MAX] = {0};
-    const bool is_carried = is_all_carried (account, match);
-    for (size_t i = 0; i < match->count; i++)
-        pass_to_item (account, match, &match->origins[i], is_carried);
+    struct spare spare[ACCOUNT_SOLD_MAX] = {0};
+    uint64_t new_minor[ACCOUNT_SOLD_MAX] = {0};
+    for (size_t i = 0; i < account->lines_count; i++)
+        new_minor[i] = has_grown (account, match, i) ? account->lines[i]->carried_minor : 0;
+    pass_to_sold (account, match);
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         lapse (line, account_price (line));
-        room[i] = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
+        spare[i].all_minor = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
+        spare[i].old_minor = line->carried_minor - new_minor[i];
         line->carried_minor = 0;
     }
     for (size_t i = 0; i < match->count; i++)
-        carry (account, match, match->origins[i].line, room);
+        carry (account, match, match->origins[i].line, spare);
 }
 
 /* ---- money */
