@@ -12,15 +12,17 @@
 #include "schemas/generated/pay.h"
 #include "schemas/generated/privacy.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/runtime/caller_id.h"
 #include "schemas/runtime/conversation_id.h"
 
 #define PART_BYTES_SHARED 4 /* of the six random ones */
 
 /* The id of a booking's part in another shard has that shard's placement hash, and differs from the booking's only in the last
- * bytes besides (txn_leader.c). */
-static bool is_same_booking (const struct id *a, const struct id *b)
+ * bytes besides (txn_leader.c). A caller's link opens no part, because any desk can choose such an id and customer. */
+static bool is_same_booking (const struct id *a, const struct identity_claims *claims)
 {
-    if (id_hash (a) == id_hash (b))
+    const struct id *b = &claims->session;
+    if (id_hash (a) == id_hash (b) || id_is_caller (&claims->principal))
         return id_equal (a, b);
     return id_time_ms (a) == id_time_ms (b) && memcmp (a->b + ID_SIZE - 6, b->b + ID_SIZE - 6, PART_BYTES_SHARED) == 0;
 }
@@ -104,8 +106,7 @@ bool identity_link_allows (
         request != NULL && codec_decode (method->request, body, CODEC_LENIENT, arena, request, NULL) == STATUS_OK;
     const struct id *booking = decoded ? find_booking (method, request) : NULL;
     const struct id conversation = ids_of_desk_talk (&claims->session, &claims->session);
-    bool allowed =
-        booking != NULL && (is_same_booking (booking, &claims->session) || id_equal (booking, &conversation));
+    bool allowed = booking != NULL && (is_same_booking (booking, claims) || id_equal (booking, &conversation));
     arena->used = mark;
     return allowed;
 }

@@ -102,6 +102,9 @@ static void test_identity_scope__a_link_opens_one_booking (void **state)
     events.has_visible = false;
     events.has_customer = true;
     assert_false (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));
+    memcpy (claims.principal.b, "caller", sizeof "caller");
+    assert_true (allows (&claims, METHOD_NUMBER_RESERVE_GET, &own));
+    assert_false (allows (&claims, METHOD_NUMBER_PAY_BILL, &part));
     claims.session = (struct id){{0}}; /* a link of the second release */
     assert_true (allows (&claims, METHOD_NUMBER_RESERVE_GET, &other));
 }

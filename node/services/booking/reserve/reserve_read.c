@@ -15,6 +15,7 @@
 
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/caller_id.h"
 
 static void show_numbers (struct service_call *call, struct reservation *reservation)
 {
@@ -148,14 +149,6 @@ void reserve_get_read (struct service_call *call)
     service_reply_ok (call, &reserve_get_reply_type, &reply);
 }
 
-/* The desk marks a customer without an account by the start of their id. Any other id that it names could be that of
- * an account or API key, now or later, and a link would then have its wallet and its rights. */
-static bool is_caller (const struct service_call *call, const struct id *customer)
-{
-    static const char mark[] = "caller";
-    return call->rules >= RULES_5 && memcmp (customer->b, mark, sizeof mark - 1) == 0;
-}
-
 /* Of users nobody gets a key: only what a guest has without an account is a link's to open. node/identity adds the key. */
 void reserve_guest_key_read (struct service_call *call)
 {
@@ -169,9 +162,11 @@ void reserve_guest_key_read (struct service_call *call)
     struct key key = key_entity (TABLE_ORDER, &request->reservation);
     struct order order;
     bool is_booking = reserve_load (call, &request->reservation, &reservation);
-    if (is_booking
-            ? !(reservation.guest || is_caller (call, &reservation.customer))
-            : !(service_load (call, &key, &order_type, &order) && (order.guest || is_caller (call, &order.customer)))) {
+    bool is_order = service_load (call, &key, &order_type, &order);
+    /* A desk can give its booking the id and the customer of another business's order. */
+    bool is_callers = call->rules >= RULES_5 && is_booking != is_order &&
+                      id_is_caller (is_booking ? &reservation.customer : &order.customer);
+    if (!is_callers && !(is_booking ? reservation.guest : is_order && order.guest)) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
             "there is no such reservation of a guest without an account; check the id", "reservation");
         return;
