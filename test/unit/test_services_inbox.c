@@ -110,6 +110,21 @@ static void test_inbox__a_guest_gets_one_mail_for_unread_messages_also_after_can
     assert_int_equal (mails_after (0), 1);
 }
 
+static void test_inbox__deleting_a_business_deletes_the_customers_copy (void **state)
+{
+    (void) state;
+    struct delete_provider_reply reply = {0};
+    const struct id booking = world_take (w, &alice, RESERVE_MODE_BOOK, &twin, today + 9, 1);
+    const struct read_messages_request own = {say (&alice, booking)};
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &booking), STATUS_OK);
+    MUST (CATALOG_SUSPEND, &admin, suspend, hotel);
+    for (int i = 0; i < 100 && reply.stage != DELETION_STAGE_DONE; i++) {
+        MUST (CATALOG_DELETE_PROVIDER, &admin, delete_provider, hotel);
+        world_reply (w, &delete_provider_reply_type, &reply);
+    }
+    assert_int_equal (world_read (w, METHOD_NUMBER_MESSAGE_READ, &alice, &own), STATUS_NOT_FOUND);
+}
+
 static void test_inbox__an_upgrade_finds_what_waits_and_a_long_list_says_so (void **state)
 {
     (void) state;
@@ -196,6 +211,7 @@ int main (void)
         TEST (each_role_counts_what_it_can_act_on),
         TEST (one_digest_covers_what_is_still_waiting),
         TEST (a_guest_gets_one_mail_for_unread_messages_also_after_cancelling),
+        TEST (deleting_a_business_deletes_the_customers_copy),
         TEST (an_upgrade_finds_what_waits_and_a_long_list_says_so),
         TEST (returning_guests_go_by_address_or_telephone),
         TEST (a_prepaid_order_waits_only_once_it_is_paid),

@@ -18,6 +18,7 @@
 #include "node/services/messaging/work/work.h"
 #include "node/services/ordering/order/order.h"
 #include "node/services/ordering/order/order_lookup.h"
+#include "schemas/runtime/conversation_id.h"
 #include "schemas/runtime/planted.h"
 
 #define STEP_OBJECTS_MAX 32
@@ -59,6 +60,16 @@ static void mark (struct service_call *call, struct deletion_record *deletion, c
     struct key key = key_entity (TABLE_DELETED, id);
     service_mark (call, &key);
     deletion->hashes |= deleted_hash_bit (id);
+}
+
+/* The customer's copy of the conversation names no provider, so it goes with the booking. */
+static void mark_booking (struct service_call *call, struct deletion_record *deletion, const struct id *id)
+{
+    const struct id copy = ids_of_desk_talk (id, id);
+    const struct key key = key_entity (TABLE_CONVERSATION, &copy);
+    mark (call, deletion, id);
+    if (service_exists (call, &key))
+        mark (call, deletion, &copy);
 }
 
 static void transfer (struct service_call *call, struct ledger_side from, struct ledger_side to, int64_t amount_minor,
@@ -142,7 +153,7 @@ static const char *visit_booking (struct service_call *call, struct deletion_rec
     if (problem != NULL || deletion->stage == DELETION_STAGE_CHECKING)
         return problem;
     if (is_order || !business_leave (call, &deletion->provider, &booked))
-        mark (call, deletion, id);
+        mark_booking (call, deletion, id);
     return visit_payments (call, deletion, id, true);
 }
 

@@ -5,7 +5,7 @@ import { call } from "../gateway/door.mjs";
 import { until } from "../worker/rig.mjs";
 import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
 import { inDays } from "./guest_town.mjs";
-import { dialog, enter, follow, hotel, press, saveAll, section, see, stay, withMail } from "./owner_helpers.mjs";
+import { dialog, downloaded, enter, follow, hotel, press, saveAll, section, see, stay, withMail } from "./owner_helpers.mjs";
 import { at, dish, member, order, restaurant, tables, zone } from "./restaurant.mjs";
 import { daysTo, nameUnits, venue } from "./venue.mjs";
 
@@ -55,6 +55,8 @@ task ("N2: an order has a conversation in the inbox, which is erased with it", (
   await see (guest.getByRole ("log"), "With bread?Olive Tree,");
   await say (guest, "Yes, please.");
   await checkPage (guest, "first-order-guest");
+  const exported = JSON.parse (await downloaded (guest, "Download my data"));
+  assert.deepEqual (exported.messages.map (({ text }) => text), ["With bread?", "Yes, please."]);
   await follow (desk, "Di Lang · Order 1");
   const talk = desk.url ().split ("/").at (-1);
   await follow (desk, "View order");

@@ -1,6 +1,6 @@
 // What the tests of owners and administrators share.
 import { execFileSync } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { png } from "../gateway/pictures.mjs";
 import { until } from "../worker/rig.mjs";
 import { mailServer } from "../worker/smtp.mjs";
@@ -80,4 +80,9 @@ export async function withMail (work, options = []) {
     await until (async () => (await api ("GET", "/v1/login/options")).mail, "the worker leads");
     await work ((to, subject) => until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject)), subject));
   });
+}
+
+export async function downloaded (page, button) {
+  const [file] = await Promise.all ([page.waitForEvent ("download"), press (page, button)]);
+  return readFileSync (await file.path (), "utf8");
 }

@@ -1,23 +1,17 @@
 // Privacy and accounts.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { call } from "../gateway/door.mjs";
 import { newFactor, totp } from "../gateway/totp.mjs";
 import { ask, until } from "../worker/rig.mjs";
 import { account, api, checkPage, day, password, phone, task, visit } from "./browser.mjs";
 import { datesOf, fillContact, select } from "./guest_town.mjs";
-import { dialog, enter, follow, hotel, picture, press, save, see, stay, withMail } from "./owner_helpers.mjs";
+import { dialog, downloaded, enter, follow, hotel, picture, press, save, see, stay, withMail } from "./owner_helpers.mjs";
 
 const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
 const status = async (path, token) => (await call ("GET", path, { token })).code;
 const linkTo = async reservation => (await ask ("reserve.GuestKey", { reservation })).token;
 const nameIn = async id => (await api ("GET", `/v1/reservations/${id}`)).contact?.name;
-
-async function downloaded (page, button) {
-  const [file] = await Promise.all ([page.waitForEvent ("download"), press (page, button)]);
-  return readFileSync (await file.path (), "utf8");
-}
 
 async function cancelled (room, name, token = guestKey ()) {
   const { id } = await api ("POST", "/v1/reservations", { ...stay (room), contact: { name } }, token);

@@ -1,6 +1,6 @@
 // Exports and erases the personal data of one booking or order, for its guest and for the owner.
-import { read, readAll, write } from "@/api/client";
-import type { Order, Reservation } from "@/api/types";
+import { isRefusal, read, readAll, write } from "@/api/client";
+import type { Order, Reservation, Schemas } from "@/api/types";
 import { downloadJson } from "@/lib/download";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
@@ -11,10 +11,26 @@ import { AcceptedTerms } from "./accept";
 export const erasureWarning = () =>
   t("Names, contact details and notes are removed for good. Amounts and invoices stay, as tax law requires.");
 
-export async function readPersonalData(about: string) {
+async function readMessages(about: string, provider?: string) {
+  const found = await read("/v1/reservations/{id}/conversation", { id: about, provider }).catch((error: unknown) => {
+    if (!isRefusal(error, "NO_RESERVATION", "UPGRADE_PENDING", "NO_SUCH_METHOD")) throw error;
+  });
+  const messages: Schemas["Message"][] = [];
+  while (found?.conversation) {
+    const after = messages.at(-1)?.number ?? 0;
+    const page = await read("/v1/conversations/{id}/messages", { id: found.conversation, after, limit: 200 });
+    if (page.messages.length === 0) break;
+    messages.push(...page.messages);
+  }
+  return messages;
+}
+
+/** An owner names their `provider`. */
+export async function readPersonalData(about: string, provider?: string) {
   const data = await read("/v1/personal-data/{about}", { about });
   const bill = await read("/v1/bills/{about}", { about });
-  return { ...data, bill, invoices: await readAll("/v1/invoices", { about }, page => page.invoices) };
+  const messages = await readMessages(about, provider);
+  return { ...data, bill, messages, invoices: await readAll("/v1/invoices", { about }, page => page.invoices) };
 }
 
 export async function erasePersonalData(about: string) {

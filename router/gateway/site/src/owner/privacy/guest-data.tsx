@@ -35,12 +35,12 @@ async function findGuest(provider: string, find: string) {
 }
 
 function Matches({ rows }: { rows: (Reservation | Order)[] }) {
-  const { zone } = useProvider();
+  const { id: provider, zone } = useProvider();
   const [left, setLeft] = useState<Record<string, boolean>>({});
   const ids = rows.map(({ id }) => id).filter(id => !left[id]);
   const save = async () => {
     const all = [];
-    for (const id of ids) all.push(await readPersonalData(id));
+    for (const id of ids) all.push(await readPersonalData(id, provider));
     downloadJson(all, "guest");
   };
   const erase = async () => {
