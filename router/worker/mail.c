@@ -174,7 +174,9 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
 {
     struct mail_limit *limit = run->worker->mail_limit;
     struct mail_charge charge = {.purpose = MAIL_FOR_RESET, .to = reader->to, .has_account = reader->has_account};
-    if (about->news != MAIL_RESET)
+    if (about->news == MAIL_REGISTER)
+        charge.purpose = MAIL_FOR_REGISTRATION;
+    else if (about->news != MAIL_RESET)
         charge.purpose = reader->is_confirmed ? MAIL_FOR_CONFIRMED : MAIL_FOR_UNCONFIRMED;
     if (about->provider != NULL) {
         charge.purpose = mail_limit_purpose (about->news);
@@ -184,7 +186,11 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
         charge.mails_per_day = about->provider->provider->mails_per_day;
     }
     if (!mail_limit_admit (limit, &charge, now_ms ())) {
-        run_say (run, TASK_ERROR_ADDRESS "has had as many mails as it may get in 24 hours; retry later");
+        if (about->news == MAIL_REGISTER)
+            return TASK_DONE; /* the links that it has got still work */
+        /* Anybody can ask for mail about an account, so only a business's mail raises an alarm. */
+        run_say (run, "%shas had as many mails as it may get in 24 hours; retry later",
+            about->provider != NULL ? "the recipient's address " : TASK_ERROR_ADDRESS);
         return TASK_DEAD;
     }
     enum task_end end = send_to (run, reader, about);

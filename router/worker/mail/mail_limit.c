@@ -145,7 +145,8 @@ static struct quota quota_of (const struct mail_charge *mail, const char *scope,
 static size_t list_quotas (const struct mail_charge *mail, struct quota quotas[QUOTAS_MAX])
 {
     if (mail->purpose >= MAIL_FOR_RESET) { /* about an account */
-        quotas[0] = quota_of (mail, "all", NULL, NULL, MAIL_LIMIT_RESETS, 0);
+        quotas[0] = quota_of (mail, "all", NULL, NULL,
+            mail->purpose == MAIL_FOR_REGISTRATION ? MAIL_LIMIT_REGISTRATIONS : MAIL_LIMIT_RESETS, 0);
         return 1;
     }
     const struct maitre_id *customer = mail->has_account ? &mail->customer : NULL;

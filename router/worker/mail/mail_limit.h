@@ -24,6 +24,7 @@
 #define MAIL_LIMIT_NOTIFICATIONS 1000 /* to a business */
 #define MAIL_LIMIT_CUSTOMER_TOTAL 200 /* from all providers together */
 #define MAIL_LIMIT_BUSINESS_TOTAL 3000
+#define MAIL_LIMIT_REGISTRATIONS 10
 #define MAIL_LIMIT_RESETS 60 /* for all accounts together */
 #define MAIL_LIMIT_FIRST 3   /* mails of one customer and provider that may use the reserves */
 
@@ -33,6 +34,7 @@ enum mail_purpose {
     MAIL_FOR_MESSAGE,
     MAIL_FOR_BUSINESS,
     MAIL_FOR_RESET,
+    MAIL_FOR_REGISTRATION,
     MAIL_FOR_UNCONFIRMED,
     MAIL_FOR_CONFIRMED
 };

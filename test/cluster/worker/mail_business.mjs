@@ -156,6 +156,7 @@ test ("a mail over the daily limit is listed", async () => {
   await book ([inn], { email });
   await book ([inn], { email });
   assert.match ((await until (async () => (await tasks (inn.id, true))[0], "a dead task")).error, /in 24 hours/);
+  await until (async () => (await ask ("cluster.Status", {})).problems.some (one => one.kind === "tasks_abandoned"), "the alarm");
 });
 
 test ("one business does not use up the daily limit of another", async () => {

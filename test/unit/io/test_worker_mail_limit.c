@@ -69,6 +69,7 @@ static void test_worker_mail_limit__an_address_has_a_total_for_each_purpose (voi
     struct mail_limit *limit = mail_limit_new ();
     assert_int_equal (admit_all (limit, MAIL_FOR_CUSTOMER), MAIL_LIMIT_CUSTOMER_TOTAL);
     assert_int_equal (admit_all (limit, MAIL_FOR_BUSINESS), MAIL_LIMIT_BUSINESS_TOTAL);
+    assert_int_equal (admit_all (limit, MAIL_FOR_REGISTRATION), MAIL_LIMIT_REGISTRATIONS);
     assert_int_equal (admit_all (limit, MAIL_FOR_RESET), MAIL_LIMIT_RESETS);
     mail_limit_withdraw (limit, &(struct mail_charge){.purpose = MAIL_FOR_CUSTOMER, .to = "ann@example.com"});
     assert_int_equal (admit_all (limit, MAIL_FOR_CUSTOMER), 1);
