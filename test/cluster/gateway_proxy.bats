@@ -44,3 +44,5 @@ mjs() { node --test --test-reporter=tap "$BATS_TEST_DIRNAME/gateway/$1.mjs" 3>&-
 @test "examples" { mjs examples; }
 @test "imports" { mjs imports; }
 @test "http" { mjs http; }
+@test "description" { mjs description; }
+@test "feed" { mjs feed; }
