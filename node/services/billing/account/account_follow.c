@@ -183,9 +183,9 @@ static void pass_to_sold (struct account_state *account, const struct account_ma
             returning = pass_to_item (account, match, match->origins[i].line, returning);
 }
 
-/* How much more a line can carry, and the part of that which it carried before the change. */
+/* How much more a fee can carry: of what it carried before the change, and of what it has gained. */
 struct spare {
-    uint64_t all_minor, old_minor;
+    uint64_t old_minor, new_minor;
 };
 
 /* Fees carry what is left, those of the same payer first, and old fees go on carrying before new ones do. If one has
@@ -195,14 +195,11 @@ static void carry (
 {
     const uint64_t all = own_allowance (old);
     uint64_t left = all;
-    for (size_t k = old->sold ? 2 * account->lines_count : 0; k < 4 * account->lines_count && left > 0; k++) {
+    for (size_t k = 0; k < 4 * account->lines_count && left > 0; k++) {
         const size_t i = k % account->lines_count, round = k / account->lines_count;
-        if (round % 2 == 0 && account->lines[i]->payer != old->payer)
-            continue;
-        const uint64_t moved = amount_move (&spare[i].all_minor, &account->lines[i]->carried_minor,
-            round < 2 ? amount_min (left, spare[i].old_minor) : left);
-        spare[i].old_minor -= round < 2 ? moved : 0;
-        left -= moved;
+        uint64_t *part = (round < 2) == old->sold ? &spare[i].new_minor : &spare[i].old_minor;
+        if (round % 2 == 1 || account->lines[i]->payer == old->payer)
+            left -= amount_move (part, &account->lines[i]->carried_minor, left);
     }
     for (size_t i = 0; i < account->lines_count && left > 0; i++) {
         struct account_line *line = account->lines[i];
@@ -216,15 +213,15 @@ static void carry (
 static void pass_allowances (struct account_state *account, const struct account_match *match)
 {
     struct spare spare[ACCOUNT_SOLD_MAX] = {0};
-    uint64_t new_minor[ACCOUNT_SOLD_MAX] = {0};
     for (size_t i = 0; i < account->lines_count; i++)
-        new_minor[i] = has_grown (account, match, i) ? account->lines[i]->carried_minor : 0;
+        spare[i].new_minor = has_grown (account, match, i) ? account->lines[i]->carried_minor : 0;
     pass_to_sold (account, match);
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         lapse (line, account_price (line));
-        spare[i].all_minor = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
-        spare[i].old_minor = line->carried_minor - new_minor[i];
+        const uint64_t all = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
+        spare[i].old_minor = amount_min (line->carried_minor - spare[i].new_minor, all);
+        spare[i].new_minor = all - spare[i].old_minor;
         line->carried_minor = 0;
     }
     for (size_t i = 0; i < match->count; i++)
