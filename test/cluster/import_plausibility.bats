@@ -107,7 +107,7 @@ hotel() {
   matches 'wrote 2 | lines 2: The column "Wish"*' "$(import reserve)"
 }
 
-@test "small numbers are rooms only if they follow the room types" {
+@test "small numbers that follow the room types are asked about as rooms" {
   hotel Twin,1 Twin,2 Suite,3 Suite,4
   rows Guest,Offer,Key,Cots,Arrival,Nights "Al,Twin,2,1,$(day 1),1" "Bo,Suite,4,1,$(day 2),1" "Cy,Twin,1,2,$(day 3),1" \
     "Di,Suite,3,2,$(day 4),1" "Ed,Twin,2,1,$(day 5),1"
@@ -197,4 +197,59 @@ hotel() {
   matches 'wrote 2 |*lines 2: The column "Total" has*one night*' "$(import reserve)"
   rows 'Guest,Arrival,Nights,Nightly price' "Cy,$(day 11),3,300" "Di,$(day 15),4,400"
   matches 'wrote 2 |*lines 2: The column "Nightly price" has*whole stay*' "$(import reserve)"
+}
+
+@test "one small number that is a room is pointed out" {
+  hotel Twin,101 Twin,10
+  rows Guest,Arrival,Nights,Total,Paid,Xy "Al,$(day 1),1,90,yes,10"
+  matches '*"Xy" has names of your rooms*Number:*' "$(at_terminal reserve)"
+  matches 'wrote 1 | lines 2: The column "Xy" has names of your rooms*' "$(import reserve)"
+}
+
+@test "a repeated import names each difference that it does not apply" {
+  hotel Twin,101 Twin,102
+  local top=Reference,Guest,Arrival,Nights,Total,Paid,Room,Adults,Email,Phone,Note
+  rows "$top" "A1,Al,$(day 1),1,100,50,,,,," "A2,Bo,$(day 3),1,100,50,101,2,b@b.example,555,Cot"
+  import reserve
+  same 'wrote 0' "$(import reserve)"
+  rows "$top" "A1,Al,$(day 1),1,100,50,102,2,,," "A2,Bo,$(day 3),1,100,20,102,2,c@b.example,556,Dog"
+  local what report
+  report=$(import reserve)
+  matches 'wrote 1 |*lines 2: The number of guests *1 night, room 102' "$report"
+  for what in e-mail telephone room note 'file says that less'; do matches "*lines 3: The $what *" "$report"; done
+  maitre reserve list --csv >file.csv
+  same 0 "$(import reserve | grep -c differs)"
+  sed -i 's/,Bo,/,Cy,/' file.csv
+  matches 'wrote 0 |*The name of the guest*' "$(import reserve)"
+}
+
+@test "surnames in further columns are asked about, and do not make another guest" {
+  hotel Twin,101 Twin,102
+  local parts=(--column Xa=name_part --column Xb=name_part)
+  rows Reference,Name,Xa,Xb,Email,Arrival,Nights "A1,Eva,Soto,Gil,e@b.example,$(day 1),1" "A2,Rui,Paz,,,$(day 3),1"
+  matches '*"Xa" has names*line 2*Number:*' "$(at_terminal reserve)"
+  matches 'wrote 2 |*"Xa" has names*"Xb" has names*' "$(import reserve)"
+  matches 'wrote 0 | lines 2,3: The name of the guest*' "$(import reserve "${parts[@]}")"
+  matches 'wrote 0 | lines 2: The name of the guest*' "$(import reserve --column Xa=guest)"
+  matches 'wrote 2 | lines 2,3: *may double*Eva Soto Gil, *Rui Paz, *' \
+    "$(import reserve "${parts[@]}" --column Reference=ignore)"
+}
+
+@test "the explanation of a column agrees with its values" {
+  hotel Twin,101 Twin,102
+  rows Guest,Room,Arrival,Nights,Total,Xy "Al,101,$(day 1),1,90,0" "Bo,102,$(day 2),1,90,950" "Cy,101,$(day 3),1,90,0"
+  matches '*not imported: "Xy" ("950" in line 3)*' "$(import reserve)"
+  same room "$(maitre reserve import file.csv --json | jq -r '.columns[1].meaning')"
+  rows Name,AR,Price Loft,,90
+  same 'it is empty' "$(maitre catalog import file.csv --json --yes | jq -r '.columns[1].reason')"
+}
+
+@test "a person is asked about a price far from the others" {
+  business restaurant
+  rows Name,Price Tea,€3 Soup,€6 Pie,€950
+  matches '*"€950" in line 4*Are they right?*Number:*' "$(at_terminal catalog)"
+  matches '*far above*3 new*' "$(at_terminal catalog --outliers keep)"
+  matches 'wrote 3 | lines 4: *far above*' "$(import catalog)"
+  rows Name,Price Tea,€300
+  matches '*cost now. Are they right?*line 2*Number:*' "$(at_terminal catalog)"
 }

@@ -72,7 +72,7 @@ static const char bookings_usage[] =
     "  offer, room        the room type, or the room's number, or both\n"
     "  arrival            the first day; with departure, last_night or nights\n"
     "  time, minutes      for a table or a court: when it begins, and how long it is\n"
-    "  guest, first_name, booker, email, telephone, note\n"
+    "  guest, first_name, name_part, booker, email, telephone, note\n"
     "  adults, children, people, units\n"
     "  total              the price of the whole stay; or nightly_price\n"
     "  paid, balance      what was already paid, or what is left to pay\n"

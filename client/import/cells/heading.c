@@ -52,6 +52,7 @@ const struct meaning_about meanings[MEANINGS] = {
     [MEANING_OFFER] = {"offer", "the room type or offer", HEADING_BOOKINGS},
     [MEANING_GUEST] = {"guest", "the guest's name", HEADING_BOOKINGS},
     [MEANING_FIRST_NAME] = {"first_name", "the guest's first name", HEADING_BOOKINGS},
+    [MEANING_NAME_PART] = {"name_part", "a further part of the guest's name", HEADING_BOOKINGS},
     [MEANING_BOOKER] = {"booker", "who booked, for rows without a guest", HEADING_BOOKINGS},
     [MEANING_EMAIL] = {"email", "the e-mail address", HEADING_BOOKINGS},
     [MEANING_TELEPHONE] = {"telephone", "the telephone number", HEADING_BOOKINGS},

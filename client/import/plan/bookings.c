@@ -87,12 +87,12 @@ static const char *describe (struct job *job, const struct booking *booking)
         fprintf (out, "%llu night%s", (unsigned long long) item->count, item->count == 1 ? "" : "s");
     else
         fprintf (out, "%llu minutes", (unsigned long long) item->count * bucket_s / 60);
-    if (item->quantity > 1)
+    if (booking->creates && item->quantity > 1)
         fprintf (out, ", %llu units", (unsigned long long) item->quantity);
-    if (item->has_people)
+    if (booking->creates && item->has_people)
         fprintf (out, ", %llu %s%s", (unsigned long long) item->people, item->has_adults ? "adult" : "guest",
             item->people == 1 ? "" : "s");
-    if (booking->has_total)
+    if (booking->creates && booking->has_total)
         fprintf (out, ", %s", money_show (booking->total_minor, currency, amount));
     if (booking->pays)
         fprintf (out, ", %s paid", money_show (booking->paid_minor, currency, amount));

@@ -5,7 +5,7 @@
  *      dates and the guest. Rows that agree in these are numbered in the order of the file, cancelled ones too.
  *   2. The id of its payment follows from that, so neither is ever made twice.
  *   3. The dates and price of a booking that is there are never changed. It only gets the steps that an interrupted
- *      import did not reach.
+ *      import did not reach. Every other difference is reported.
  */
 #ifndef MAITRE_IMPORT_BOOKINGS_H
 #define MAITRE_IMPORT_BOOKINGS_H
@@ -58,6 +58,11 @@ void bookings_take_extras (struct job *job, struct booking *booking, uint64_t ex
 struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count);
 /* After bookings_fit: gives a room that two stays want to one of them. */
 void bookings_match_rooms (struct bookings_matching *matching);
+
+/* ---- bookings_differences.c */
+
+/* Warns of what the row says, but the booking neither has nor gets by the row's steps. Amounts are not compared. */
+void bookings_report_differences (struct job *job, const struct booking *booking, const struct reservation *there);
 
 /* ---- bookings_portal.c */
 

@@ -46,21 +46,36 @@ static void set_steps (struct booking *booking, const struct reservation *there)
     booking->checks_out = booking->stage == RESERVE_STAGE_COMPLETED && (untouched || only_checked_in);
 }
 
-/* Two systems may use one reference, and anybody may have booked under the id that follows from it. */
-static bool is_foreign (struct job *job, const struct booking *booking, const struct reservation *there)
+static bool is_part_of_name (struct job *job, const char *part, const char *name)
+{
+    return strstr (pool_format (&job->pool, " %s ", map_key (job, name)),
+               pool_format (&job->pool, " %s ", map_key (job, part))) != NULL;
+}
+
+/* Two systems may use one reference, and anybody may have booked under the id that follows from it. For the same stay,
+ * an earlier import may have read the name from other columns. */
+static bool is_foreign (struct job *job, const struct booking *booking, const struct reservation *there, bool same_stay)
 {
     const char *name = pool_copy (&job->pool, there->contact.name.data, there->contact.name.len);
-    return !there->imported || (name[0] != '\0' && booking->guest[0] != '\0' &&
-                                   strcmp (map_key (job, name), map_key (job, booking->guest)) != 0);
+    const char *email = pool_copy (&job->pool, there->contact.email.data, there->contact.email.len);
+    if (!there->imported)
+        return true;
+    if (name[0] == '\0' || booking->guest[0] == '\0' ||
+        strcmp (map_key (job, name), map_key (job, booking->guest)) == 0)
+        return false;
+    bool same_guest = email[0] != '\0' && cell_says (job, booking->row, MEANING_EMAIL)
+                          ? text_same (email, cell_of (job, booking->row, MEANING_EMAIL))
+                          : is_part_of_name (job, name, booking->guest) || is_part_of_name (job, booking->guest, name);
+    return !same_stay || !same_guest;
 }
 
 static void compare (struct job *job, struct booking *booking, const struct reservation *there)
 {
     const struct reserve_item *item = there->items_count == 1 ? there->items : NULL;
     bool is_live = there->state == RESERVE_STATE_CONFIRMED;
-    bool foreign = is_foreign (job, booking, there);
     bool same_stay = item != NULL && id_equal (&item->offer, &booking->item.offer) &&
                      item->first == booking->item.first && item->count == booking->item.count;
+    bool foreign = is_foreign (job, booking, there, same_stay);
     booking->is_there = true;
     if (booking->stage == RESERVE_STAGE_CANCELLED) {
         if (is_live && !foreign && there->stage != RESERVE_STAGE_NO_SHOW)
@@ -86,7 +101,14 @@ static void compare (struct job *job, struct booking *booking, const struct rese
             there->due_minor + booking->paid_minor > there->total_minor)
             report_add (job, "notes", booking->row,
                 "The file says that more was paid than is recorded here; enter the rest at the desk.");
+        if (there->has_due_minor && there->due_minor + booking->paid_minor < there->total_minor &&
+            (cell_says (job, booking->row, MEANING_PAID) || cell_says (job, booking->row, MEANING_BALANCE) ||
+                cell_says (job, booking->row, MEANING_PAYMENT_STATE)) &&
+            (!booking->has_balance || booking->total_minor - booking->paid_minor > there->due_minor))
+            report_add (job, "notes", booking->row,
+                "The file says that less was paid than is recorded here; the payments stay.");
         set_steps (booking, there);
+        bookings_report_differences (job, booking, there);
     }
 }
 
@@ -136,6 +158,8 @@ static void take_reservation (
         struct booking *booking = &matching->bookings[json_integer_value (json_array_get (rows, i))];
         if (id_equal (&booking->id, &there->reservation))
             compare (job, booking, there);
+        else if (there->state == RESERVE_STATE_CONFIRMED && there->stage != RESERVE_STAGE_NO_SHOW)
+            bookings_report_differences (job, booking, there);
         booking->is_there = true;
     }
     if (there->state != RESERVE_STATE_CONFIRMED)
@@ -225,6 +249,20 @@ void bookings_match_rooms (struct bookings_matching *matching)
     }
 }
 
+/* Without a reference, a row whose name is now read from more columns is a new booking. */
+static void warn_of_shorter_name (struct bookings_matching *matching, const struct booking *booking)
+{
+    static const enum meaning parts[] = {MEANING_GUEST, MEANING_FIRST_NAME};
+    struct job *job = matching->job;
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        const char *part = cell_of (job, booking->row, parts[i]);
+        if (part[0] != '\0' && strcmp (part, booking->guest) != 0 &&
+            map_get (matching->others, stay_key (job, &booking->item, part)) != SIZE_MAX)
+            report_warn (job, booking->row,
+                "These rows may double a booking here, which has the same dates and a part of the guest's name.");
+    }
+}
+
 static void index_row (struct bookings_matching *matching, const char *key, size_t index)
 {
     if (json_object_get (matching->by_id, key) == NULL)
@@ -257,8 +295,10 @@ struct bookings_matching *bookings_match (struct job *job, struct booking *booki
             map_set (matching->others, key, left - 1);
             claim_portal_stay (matching, booking);
             report_add (job, "notes", booking->row,
-                "These guests are booked here for the same dates already, and are not booked again.");
+                "These guests are booked here for the same dates already, and are not booked again. Nothing else in "
+                "these rows is imported.");
         } else {
+            warn_of_shorter_name (matching, booking);
             set_steps (booking, NULL);
         }
     }

@@ -249,7 +249,11 @@ static bool read_contact (struct job *job, struct booking *booking)
     struct bytes note, email;
     contact->name = bytes_text (booking->guest);
     if (contact->name.len > NAME_TEXT_LEN_MAX)
-        return cell_refuse (job, booking->row, job_has (job, MEANING_GUEST) ? MEANING_GUEST : MEANING_FIRST_NAME,
+        return cell_refuse (job, booking->row,
+            job_has (job, MEANING_GUEST)        ? MEANING_GUEST
+            : job_has (job, MEANING_FIRST_NAME) ? MEANING_FIRST_NAME
+            : job_has (job, MEANING_NAME_PART)  ? MEANING_NAME_PART
+                                                : MEANING_BOOKER,
             "is too long: the limit is 120 bytes");
     if (!cell_text (job, booking->row, MEANING_TELEPHONE, TELEPHONE_TEXT_LEN_MAX, &contact->telephone) ||
         !cell_text (job, booking->row, MEANING_EMAIL, EMAIL_TEXT_LEN_MAX, &email) ||
@@ -298,7 +302,7 @@ static void make_id (struct job *job, struct booking *booking, json_t *seen)
             "room.");
 }
 
-static const char *guest_of (struct job *job, const struct sheet_row *row)
+static const char *main_name_of (struct job *job, const struct sheet_row *row)
 {
     const char *first = cell_of (job, row, MEANING_FIRST_NAME), *name = cell_of (job, row, MEANING_GUEST);
     size_t len = strlen (first);
@@ -306,6 +310,16 @@ static const char *guest_of (struct job *job, const struct sheet_row *row)
         return name[0] != '\0' ? name : cell_of (job, row, MEANING_BOOKER);
     bool is_full = strncmp (name, first, len) == 0 && name[len] == ' ';
     return is_full ? name : text_trim (pool_format (&job->pool, "%s %s", first, name));
+}
+
+static const char *guest_of (struct job *job, const struct sheet_row *row)
+{
+    const char *name = main_name_of (job, row);
+    for (size_t i = job->column_of[MEANING_NAME_PART]; i < job->columns_count && strlen (name) <= NAME_TEXT_LEN_MAX;
+         i++)
+        if (job->columns[i].meaning == MEANING_NAME_PART && cell_at (row, i)[0] != '\0')
+            name = text_trim (pool_format (&job->pool, "%s %s", name, cell_at (row, i)));
+    return name;
 }
 
 static bool read_stay (struct job *job, struct booking *booking)

@@ -107,7 +107,8 @@ void columns_ask_ignored (struct job *job)
     static const enum meaning dates[] = {MEANING_ARRIVAL, MEANING_DEPARTURE, MEANING_LAST_NIGHT, MEANING_IGNORE};
     static const enum meaning money[] = {
         MEANING_TOTAL, MEANING_NIGHTLY_PRICE, MEANING_PAID, MEANING_BALANCE, MEANING_IGNORE};
-    static const enum meaning names[] = {MEANING_GUEST, MEANING_FIRST_NAME, MEANING_NOTE, MEANING_IGNORE};
+    static const enum meaning names[] = {
+        MEANING_GUEST, MEANING_FIRST_NAME, MEANING_NAME_PART, MEANING_NOTE, MEANING_IGNORE};
     for (size_t i = 0; i < job->columns_count; i++) {
         if (job->columns[i].meaning != MEANING_IGNORE || job->columns[i].answered || is_accounted_for (job, i))
             continue;

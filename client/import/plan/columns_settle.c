@@ -416,12 +416,30 @@ static void settle_bookings (struct job *job, const struct business *usual)
             columns_set (job, i, MEANING_OFFER, "its values are names of offers");
 }
 
+/* The column of offers may name rooms in their place. */
+static void settle_booked_rooms (struct job *job)
+{
+    size_t column = job->column_of[MEANING_OFFER];
+    if (column == NO_COLUMN || job->columns[column].answered || job_has (job, MEANING_ROOM) ||
+        columns_find_own_room (job, column) == NULL)
+        return;
+    bool only_rooms = job->options->offers_count == 0 && job->distinct_providers <= 1;
+    for (size_t i = 0; i < job->rows_count && only_rooms; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        only_rooms = text[0] == '\0' || (business_unit (job, job->businesses[0], text) != NULL &&
+                                            business_offer (job, job->businesses[0], text, NULL) == NULL);
+    }
+    columns_set (job, column, only_rooms ? MEANING_ROOM : MEANING_OFFER,
+        only_rooms ? "its values are your rooms" : "or the room, where it names one");
+}
+
 /* ---- several columns with one meaning */
 
 static bool may_repeat (enum meaning meaning)
 {
     return meaning == MEANING_IGNORE || meaning == MEANING_SIZE_PRICE || meaning == MEANING_RATE_PLAN ||
-           meaning == MEANING_ALLERGEN || meaning == MEANING_DETAIL || meaning == MEANING_DESCRIPTION_PART;
+           meaning == MEANING_ALLERGEN || meaning == MEANING_DETAIL || meaning == MEANING_DESCRIPTION_PART ||
+           meaning == MEANING_NAME_PART;
 }
 
 /* Where a wrong choice would only lose a text or a detail, the first column is taken. */
@@ -551,7 +569,9 @@ static void choose_one (struct job *job, enum meaning meaning)
             columns_set (job, i, MEANINGS, NULL);
         else if (job->columns[i].meaning == meaning && i != best[0])
             ignore (job, i,
-                pool_format (&job->pool, "\"%s\" has %s", job->columns[best[0]].title, meanings[meaning].label));
+                columns_distinct (job, i, 1) == 0
+                    ? "it is empty"
+                    : pool_format (&job->pool, "\"%s\" has %s", job->columns[best[0]].title, meanings[meaning].label));
 }
 
 void columns_settle (struct job *job, const struct business *usual)
@@ -567,6 +587,7 @@ void columns_settle (struct job *job, const struct business *usual)
     for (enum meaning meaning = 0; meaning < MEANINGS; meaning++)
         if (!may_repeat (meaning))
             choose_one (job, meaning);
+    settle_booked_rooms (job);
     size_t price = job->column_of[MEANING_PRICE], minor = job->column_of[MEANING_PRICE_MINOR];
     if (price != NO_COLUMN && minor != NO_COLUMN && columns_distinct (job, price, 1) > 0)
         ignore (job, job->columns[minor].answered ? price : minor, "another column has the price");

@@ -83,6 +83,8 @@ struct job {
 
     struct read_amount *amounts; /* see plausibility_amounts.c */
     size_t amounts_count;
+    bool asks_about_fractions;
+    json_t *amount_findings;
     size_t warnings_count; /* the first of the notes */
 
     struct business *home; /* the provider that the caller has named; NULL until it is needed */

@@ -123,7 +123,8 @@ void plausibility_check_offers (struct job *job, const struct offers_entry *entr
         const struct offers_entry *entry = &entries[i];
         if (!entry->refused && entry->have != NULL && bytes_equal (entry->have->currency, entry->want.currency) &&
             are_far_apart ((double) entry->have->price_minor, (double) entry->want.price_minor))
-            report_warn (job, entry->row, "Check these prices, which are far from what the offers cost now.");
+            plausibility_doubt_amount (
+                job, entry->row, "Check these prices, which are far from what the offers cost now.");
     }
     for (size_t column = 0; column < job->columns_count; column++) {
         check_business_names (job, column);
@@ -143,7 +144,8 @@ void plausibility_check_offers (struct job *job, const struct offers_entry *entr
 
 /* ---- the rooms and offers of bookings */
 
-/* "2" is a room, but also a floor or a number of cots. It counts as a room if the numbers follow the room types. */
+/* "2" is a room, but also a floor or a number of cots. So it never stops a script, and a column that is in use is only
+ * doubted if its numbers follow the room types. */
 static void check_rooms (struct job *job, size_t column, const struct booking *bookings, size_t count)
 {
     const struct sheet_row *first = NULL;
@@ -180,10 +182,11 @@ static void check_rooms (struct job *job, size_t column, const struct booking *b
     bool is_distinctive = !is_serial && columns_mostly (job, column, columns_is_distinctive);
     bool varies = 10 * fitting >= 9 * filled && json_object_size (rooms) > json_object_size (offers);
     bool follows_types = varies && !is_serial && json_object_size (offers) > 1 && filled > CHANCE_ROWS_MAX;
-    bool is_likely = !has_rooms && (follows_types || (is_distinctive && 2 * fitting > named));
+    bool names_rooms = is_distinctive || (is_unused (job, column) && 4 * named >= 3 * filled);
+    bool is_likely = !has_rooms && (follows_types || (names_rooms && 2 * fitting > named));
     /* Wishes for a room fill only some rows. */
     bool is_certain = is_likely && is_distinctive && 10 * fitting >= 9 * stays;
-    if (is_distinctive || varies)
+    if (names_rooms || varies)
         doubt_column (job, column, first, MEANING_ROOM,
             is_certain  ? DOUBT_GRAVE
             : is_likely ? DOUBT_SERIOUS
@@ -355,7 +358,8 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
         const struct booking *booking = &bookings[i];
         double usual = (double) booking->offer->price_minor * (double) (booking->item.count * booking->item.quantity);
         if (booking->creates && are_far_apart (usual, (double) booking->total_minor))
-            report_warn (job, booking->row, "Check these totals, which are far from the prices of their offers.");
+            plausibility_doubt_amount (
+                job, booking->row, "Check these totals, which are far from the prices of their offers.");
         if (booking->creates && booking->total_minor > 0 && !booking->pays && !has_payments)
             report_warn (job, booking->row,
                 "These bookings count as unpaid, because no column is read as a payment. If the guests have paid, for "

@@ -2,8 +2,7 @@
  *
  * Invariants
  *   1. A check changes nothing in the plan. It only adds to the report, and names a line.
- *   2. It asks only if the file has another reading that fits better, and one answer keeps the present reading. What is
- *      merely unusual, such as one bottle of champagne, gets at most a note, so that a correct file is not stopped.
+ *   2. One answer to each question keeps the present reading, so that a correct file can be imported.
  *   3. It stops a script only if the present reading is very probably wrong. See enum doubt.
  */
 #ifndef MAITRE_IMPORT_PLAUSIBILITY_H
@@ -30,6 +29,8 @@ void plausibility_check_ignored (struct job *job);
 /* Remembers how an amount was read. */
 void plausibility_add_amount (struct job *job, const struct sheet_row *row, size_t column, const struct amount *amount,
     const char *currency, uint64_t minor);
+/* Warns of an amount that is far from what is usual, and asks a person once for all rows with this finding. */
+void plausibility_doubt_amount (struct job *job, const struct sheet_row *row, const char *finding);
 /* Compares these amounts with each other. */
 void plausibility_check_amounts (struct job *job);
 

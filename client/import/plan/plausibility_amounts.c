@@ -69,6 +69,7 @@ static void ask_about_fraction (struct job *job, enum doubt doubt, const struct 
         pool_format (&job->pool, "%s, but the other amounts are around %s.", describe (job, amount),
             show (job, median, currency)),
         "How should such amounts be read?");
+    job->asks_about_fractions = job->asks_about_fractions || choices != NULL;
     report_choice (choices, pool_format (&job->pool, "as thousands: %s", show (job, 1000 * amount->minor, currency)),
         "decimal", "mixed");
     report_choice (
@@ -106,6 +107,20 @@ static void check_fractions (struct job *job, struct read_amount *amounts, size_
         }
 }
 
+void plausibility_doubt_amount (struct job *job, const struct sheet_row *row, const char *finding)
+{
+    report_warn (job, row, finding);
+    /* The answer "keep" would also settle an open question about fractions. */
+    if (job->options->outliers != NULL || job->asks_about_fractions ||
+        map_get (job->amount_findings, finding) != SIZE_MAX)
+        return;
+    map_set (job->amount_findings, finding, 0);
+    json_t *choices = report_doubt (job, DOUBT_SERIOUS, row, finding,
+        pool_format (
+            &job->pool, "Are they right? If not, correct the file, starting at line %u.", (unsigned) row->line));
+    report_choice (choices, "yes: keep all unusual amounts", "outliers", "keep");
+}
+
 /* Fees, surcharges and payments may be of any size, and the total of a stay depends on its length. */
 static bool is_unit_price (const struct job *job, const struct read_amount *amount)
 {
@@ -138,7 +153,7 @@ static void check_spread (struct job *job, const struct read_amount *amounts, si
         if (notes[above] == NULL)
             notes[above] = pool_format (&job->pool, "Check these prices, which are far %s the usual %s. %s.",
                 above ? "above" : "below", show (job, median, amounts[i].currency), describe (job, &amounts[i]));
-        report_warn (job, amounts[i].row, notes[above]);
+        plausibility_doubt_amount (job, amounts[i].row, notes[above]);
     }
 }
 

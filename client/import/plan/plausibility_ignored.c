@@ -1,11 +1,13 @@
 /* Finds ignored columns whose values are of a kind that the plan lacks: statuses, telephone numbers, allergens. */
 #include <stdlib.h>
+#include <wctype.h>
 
 #include "client/import/cells/allergens.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/plausibility.h"
 #include "client/import/plan/statuses.h"
+#include "schemas/formats/text_scan.h"
 
 #define DIGITS "0123456789"
 #define PARTY_MAX 20
@@ -53,9 +55,26 @@ static bool is_small_number (const char *text)
     return amount_count (text, MONEY_POINT_UNKNOWN, true, &count) == MONEY_FINE && count <= PARTY_MAX;
 }
 
+static bool is_large_number (const char *text)
+{
+    return columns_is_amount (text) && strtoul (text, NULL, 10) > PARTY_MAX;
+}
+
+static bool is_one_word (const char *text)
+{
+    return strchr (text, ' ') == NULL;
+}
+
+/* "Ruiz" or "de la Vega" */
+static bool is_name (const char *text)
+{
+    const char *last = is_one_word (text) ? text : strrchr (text, ' ') + 1;
+    return columns_is_words (text) && strpbrk (text, DIGITS "@") == NULL && !iswlower ((wint_t) text_next (&last));
+}
+
 static bool is_several (const char *text)
 {
-    return strtoul (text, NULL, 10) > 1;
+    return is_small_number (text) && strtoul (text, NULL, 10) > 1;
 }
 
 static bool is_allergens (const char *text)
@@ -103,6 +122,8 @@ static const struct kind {
     {BOOKINGS, MEANING_CHILDREN, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS | ROOMS, MEANING_PEOPLE, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS, MEANING_STATE, columns_is_flag, columns_is_flag, "yes or no", DOUBT_SERIOUS},
+    {BOOKINGS, MEANING_NAME_PART, is_name, is_name, "names", DOUBT_SERIOUS},
+    {BOOKINGS, MEANING_FIRST_NAME, is_name, is_name, "names", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_REFERENCE, values_is_code, columns_is_distinctive, "codes", DOUBT_SLIGHT},
     {BOOKINGS, MEANING_NOTE, columns_is_words, is_sentence, "texts", DOUBT_SLIGHT},
     {DISHES, MEANING_STATE, NULL, is_off_sale, "statuses", DOUBT_SERIOUS},
@@ -113,13 +134,26 @@ static const struct kind {
     {DISHES | ROOMS, MEANING_DESCRIPTION, columns_is_words, is_sentence, "texts", DOUBT_SLIGHT},
 };
 
+/* Whether the column has only a part of the guests' names, so that the rest may stand beside it. */
+static bool has_partial_names (const struct job *job, size_t column)
+{
+    const struct column *it = &job->columns[column];
+    return it->meaning == MEANING_FIRST_NAME || it->meaning == MEANING_NAME_PART ||
+           it->suggestion == MEANING_NAME_PART ||
+           (it->meaning == MEANING_GUEST && columns_mostly (job, column, is_one_word));
+}
+
 /* Whether the plan lacks the meaning, and nothing speaks against this column having it. */
 static bool may_have (const struct job *job, size_t column, enum meaning meaning)
 {
     const char *heading = job->columns[column].heading;
     size_t most_rows = job->rows_count - job->rows_count / 4;
+    if (meaning == MEANING_NAME_PART)
+        return column > 0 && has_partial_names (job, column - 1);
     if (job_has (job, meaning))
         return false;
+    if (meaning == MEANING_FIRST_NAME)
+        return column + 1 < job->columns_count && has_partial_names (job, column + 1);
     if (meaning == MEANING_REFERENCE)
         return columns_distinct (job, column, most_rows) == most_rows;
     if (words_mention ("id rating floor", heading))
@@ -147,6 +181,8 @@ static const struct sheet_row *find_example (const struct job *job, size_t colum
 static bool check_kind (struct job *job, size_t column, const struct kind *kind)
 {
     if (!may_have (job, column, kind->meaning) || (kind->most != NULL && !columns_mostly (job, column, kind->most)))
+        return false;
+    if ((kind->most == is_small_number || kind->most == columns_is_flag) && columns_any (job, column, is_large_number))
         return false;
     const struct sheet_row *row = find_example (job, column, kind->example);
     if (row != NULL && kind->example == columns_is_flag) { /* the exceptions are the likelier cancellations */

@@ -15,6 +15,7 @@ void report_init (struct job *job)
     job->maps = json_array ();
     job->entries = map_new (job);
     job->asked = map_new (job);
+    job->amount_findings = map_new (job);
 }
 
 /* What was found under an assumption that a question leaves open would only mislead. */
