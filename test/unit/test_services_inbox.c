@@ -76,6 +76,22 @@ static void test_inbox__each_role_counts_what_it_can_act_on (void **state)
     assert_int_equal (inbox_of (&drummer, band).requests, 1);
 }
 
+static void test_inbox__the_kitchen_reads_the_messages_on_orders_only (void **state)
+{
+    (void) state;
+    const struct principal cook = world_principal (700, ROLE_CUSTOMER);
+    const struct id about[] = {order_soup (), request_both ()};
+    world_member (w, &hotel, &cook, MEMBER_ROLE_KITCHEN);
+    for (size_t i = 0; i < 2; i++) {
+        const struct read_messages_request request = {say (&desk, about[i])};
+        (void) say (&alice, about[i]);
+        assert_int_equal (
+            world_read (w, METHOD_NUMBER_MESSAGE_READ, &cook, &request), i == 0 ? STATUS_OK : STATUS_NOT_FOUND);
+    }
+    assert_int_equal (inbox_of (&cook, hotel).messages, 1);
+    assert_int_equal (inbox_of (&desk, hotel).messages, 2);
+}
+
 static void test_inbox__one_digest_covers_what_is_still_waiting (void **state)
 {
     (void) state;
@@ -209,6 +225,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (each_role_counts_what_it_can_act_on),
+        TEST (the_kitchen_reads_the_messages_on_orders_only),
         TEST (one_digest_covers_what_is_still_waiting),
         TEST (a_guest_gets_one_mail_for_unread_messages_also_after_cancelling),
         TEST (deleting_a_business_deletes_the_customers_copy),

@@ -141,13 +141,14 @@ bool rights_is_member (struct service_call *call, const struct provider *provide
     return has;
 }
 
-bool rights_answers_messages (struct service_call *call, const struct id *provider)
+bool rights_answers_messages (struct service_call *call, const struct id *provider, bool on_order)
 {
     size_t mark = call->arena->used;
     struct key key = key_entity (TABLE_PROVIDER, provider);
     struct provider stored;
-    bool answers = service_load (call, &key, &provider_type, &stored) && rights_is_member (call, &stored) &&
-                   rights_may (call, provider, RIGHT_BOOKINGS);
+    bool answers =
+        service_load (call, &key, &provider_type, &stored) && rights_is_member (call, &stored) &&
+        (rights_may (call, provider, RIGHT_BOOKINGS) || (on_order && rights_may (call, provider, RIGHT_ORDERS)));
     call->arena->used = mark;
     return answers;
 }
@@ -161,7 +162,7 @@ bool rights_in_conversation (struct service_call *call, const struct id *convers
     struct key head = key_entity (TABLE_CONVERSATION, conversation);
     struct conversation stored;
     in = in || (service_load (call, &head, &conversation_type, &stored) && stored.has_provider &&
-                   rights_answers_messages (call, &stored.provider));
+                   rights_answers_messages (call, &stored.provider, stored.is_order));
     call->arena->used = mark;
     return in;
 }

@@ -65,8 +65,9 @@ bool rights_is_member (struct service_call *call, const struct provider *provide
 /* True when the caller is in the conversation: nobody else reads it, operators neither. */
 bool rights_in_conversation (struct service_call *call, const struct id *conversation);
 
-/* True when the caller reads and answers the messages to the provider: its owner and staff do, operators as such do not. */
-bool rights_answers_messages (struct service_call *call, const struct id *provider);
+/* True when the caller reads and answers the messages to the provider: its owner and staff do, and on an order the
+ * kitchen. Operators as such do not. */
+bool rights_answers_messages (struct service_call *call, const struct id *provider, bool on_order);
 
 /* False after refusing: a user whom administrators have left no role books and orders nothing. */
 bool rights_may_buy (struct service_call *call);

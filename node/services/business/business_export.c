@@ -19,7 +19,7 @@ static bool next_row (struct service_call *call, const struct id *provider, cons
     case TABLE_RESERVATION_REMOVED: /* a provider that has left a booking no longer sees who made it */
         return !service_exists (call, &current) && rows_next (call->state, key_entity (TABLE_FOLIO, &id), row);
     case TABLE_CONVERSATION:
-        return rights_answers_messages (call, provider) && business_next_record (call, &id, row);
+        return rights_answers_messages (call, provider, false) && business_next_record (call, &id, row);
     case TABLE_PREPARED:
     case TABLE_TASK:
     case TABLE_TASK_DEAD:

@@ -61,7 +61,7 @@ task ("N2: an order has a conversation in the inbox, which is erased with it", (
   const talk = desk.url ().split ("/").at (-1);
   await follow (desk, "View order");
   await see (desk.getByRole ("log"), "Yes, please.Di Lang,");
-  for (const [body, other] of [[{}, guestKey ()], [{ provider: house.id }, (await member (house, "kitchen")).token]])
+  for (const [body, other] of [[{}, guestKey ()], [{ provider: house.id }, (await member (house, "courier")).token]])
     assert.equal ((await call ("POST", `/v1/reservations/${id}/conversation`, { body, token: other })).code, 404);
   await api ("POST", `/v1/orders/${id}/cancel`, {}, token);
   await api ("DELETE", `/v1/personal-data/${id}`, undefined, token);

@@ -148,7 +148,9 @@ static bool add_item (struct service_call *call, struct inbox_row row, struct in
     struct inbox_item *item = &reply->items[reply->items_count];
     uint8_t *room = service_alloc (call, 2 * NAME_TEXT_LEN_MAX + LOGIN_TEXT_LEN_MAX + CURRENCY_TEXT_LEN_MAX);
     size_t mark = call->arena->used;
-    bool waits = inbox_describe (call, row, item);
+    bool waits = inbox_describe (call, row, item) &&
+                 (row.kind != INBOX_KIND_MESSAGE || rights_may (call, &row.reader, RIGHT_BOOKINGS) ||
+                     rights_in_conversation (call, &row.subject));
     item->has_name = keep (&room, &item->name);
     item->has_login = keep (&room, &item->login);
     item->has_text = keep (&room, &item->text);
@@ -194,10 +196,11 @@ void inbox_read (struct service_call *call)
     struct inbox_reply reply = {.items = service_alloc (call, INBOX_REPLY_ITEMS_COUNT_MAX * sizeof *reply.items)};
     if (rights & RIGHT_ORDERS)
         reply.orders = add_kind (call, INBOX_KIND_ORDER, &reply);
-    if (rights & RIGHT_BOOKINGS) {
+    if (rights & RIGHT_BOOKINGS)
         reply.requests = add_kind (call, INBOX_KIND_REQUEST, &reply);
+    if (rights & (RIGHT_BOOKINGS | RIGHT_ORDERS)) {
         reply.messages = add_kind (call, INBOX_KIND_MESSAGE, &reply);
-        if (!rights_answers_messages (call, &request->provider))
+        if (!rights_answers_messages (call, &request->provider, true))
             reply.items_count -= reply.messages;
     }
     if (rights & RIGHT_CORRECT)

@@ -92,8 +92,8 @@ static struct id party_of (
 {
     struct reservation record;
     struct order order;
-    bool takes_part = false;
-    if (load_order (call, id, &order)) {
+    bool takes_part = false, is_order = load_order (call, id, &order);
+    if (is_order) {
         *subject = (struct subject){*id, order.customer};
         takes_part = provider == NULL || id_equal (provider, &order.provider);
     } else if (reserve_load (call, id, &record)) {
@@ -102,7 +102,7 @@ static struct id party_of (
     }
     if (provider == NULL)
         return takes_part && id_equal (&subject->customer, &call->principal.id) ? *id : (struct id){{0}};
-    return takes_part && rights_answers_messages (call, provider) ? *provider : (struct id){{0}};
+    return takes_part && rights_answers_messages (call, provider, is_order) ? *provider : (struct id){{0}};
 }
 
 static void refuse_reservation (struct service_call *call)

@@ -202,7 +202,7 @@ void message_list_read (struct service_call *call)
     struct listing list = {.reader = request->has_provider ? request->provider : call->principal.id};
     struct key prefix = key_entity (TABLE_PERSON_CONVERSATION, &list.reader);
     if (request->has_provider && service_is_local (call, &request->provider) &&
-        !rights_answers_messages (call, &request->provider)) {
+        !rights_answers_messages (call, &request->provider, false)) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff read its messages; leave provider out to list yours", "provider");
         return;

@@ -49,7 +49,8 @@ bool message_open (
     bool exists = service_load (call, &key, &conversation_type, conversation);
     if (exists && service_load (call, &row, &talker_type, caller) && (!caller->left || PLANTED (MESSAGE_LEFT_READS)))
         return true;
-    if (exists && conversation->has_provider && rights_answers_messages (call, &conversation->provider)) {
+    if (exists && conversation->has_provider &&
+        rights_answers_messages (call, &conversation->provider, conversation->is_order)) {
         row = key_pair (TABLE_TALKER, id, &conversation->provider);
         if (service_load (call, &row, &talker_type, caller) && !caller->left)
             return true;
