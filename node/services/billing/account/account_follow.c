@@ -120,34 +120,34 @@ static bool has_grown (const struct account_state *account, const struct account
     return (uint64_t) account->lines[i]->shown.amount_minor > match->parts[i].inherited_minor;
 }
 
-/* Of the allowances of the lines that were unsold already, what the fees that stay do not carry. */
+static uint64_t can_carry (const struct account_line *line)
+{
+    return amount_min (line->carried_minor, amount_less (account_price (line), own_allowance (line)));
+}
+
+/* Of the allowances that are left on the lines that were unsold already, what the fees that stay do not carry. */
 static uint64_t uncarried (const struct account_state *account, const struct account_match *match)
 {
     uint64_t carried = 0, needed = 0;
     for (size_t i = 0; i < account->lines_count; i++)
-        carried += account->lines[i]->carried_minor;
-    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
-        const struct account_line *old = origin->line;
-        carried += amount_min (old->carried_minor, amount_less ((uint64_t) old->shown.amount_minor, origin->left));
-        needed += old->sold ? origin->fee_minor : own_allowance (old);
-    }
+        carried += can_carry (account->lines[i]);
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++)
+        needed += origin->line->sold ? origin->fee_minor : own_allowance (origin->line);
     return amount_less (needed, carried);
 }
 
-/* Of a dish, the portions that are taken off have the allowance first. Returns how much has passed. */
-static uint64_t pass_to_heirs (const struct account_state *account, const struct account_origin *origin)
+/* Of a dish, the portions that are taken off have the allowance first. */
+static void pass_to_heirs (const struct account_state *account, const struct account_origin *origin)
 {
     struct account_line *old = origin->line;
-    uint64_t passed = 0;
     if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
         lapse (old,
             amount_less (own_allowance (old), amount_share (account_price (old), origin->left, old->shown.quantity)));
     for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next) {
-        passed += pass_allowance (old, heir->line, UINT64_MAX);
+        (void) pass_allowance (old, heir->line, UINT64_MAX);
         (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
     }
     old->carried_minor = 0;
-    return passed;
 }
 
 /* An allowance follows its item, not its nights. Returns what is left of `most`. */
@@ -167,17 +167,15 @@ static uint64_t pass_to_item (
 /* What a fee carries stays there as long as the fee does. The rest returns, beginning with what was given up last. */
 static void pass_to_sold (struct account_state *account, const struct account_match *match)
 {
-    uint64_t returning = uncarried (account, match);
     for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
         struct account_line *old = origin->line;
-        const uint64_t passed = pass_to_heirs (account, origin);
+        pass_to_heirs (account, origin);
         if (old->sold) {
             (void) pass_to_item (account, match, old, old->source.item != 0 ? UINT64_MAX : 0);
             lapse (old, origin->fee_minor);
-        } else {
-            returning = amount_less (returning, passed);
         }
     }
+    uint64_t returning = uncarried (account, match);
     for (size_t i = match->count; i-- > 0;)
         if (!match->origins[i].line->sold)
             returning = pass_to_item (account, match, match->origins[i].line, returning);
@@ -219,7 +217,7 @@ static void pass_allowances (struct account_state *account, const struct account
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         lapse (line, account_price (line));
-        const uint64_t all = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
+        const uint64_t all = can_carry (line);
         spare[i].old_minor = amount_min (line->carried_minor - spare[i].new_minor, all);
         spare[i].new_minor = all - spare[i].old_minor;
         line->carried_minor = 0;
