@@ -14,6 +14,22 @@ static struct id without_hash (struct id id)
     return id;
 }
 
+/* In the place of the provider, for a favour that is only its approval: the deposit is still due. */
+static struct id approval_by (struct id provider)
+{
+    provider.b[0] ^= UINT8_MAX;
+    return provider;
+}
+
+static bool has_favour (const struct calls_world *world, const struct id *booking, struct id provider)
+{
+    const struct calls_favour favour = {without_hash (*booking), provider};
+    for (size_t i = world->favours_count; i-- > 0;)
+        if (memcmp (&world->favours[i], &favour, sizeof favour) == 0)
+            return true;
+    return false;
+}
+
 void calls_note_favours (struct calls_world *world, const struct calls_call *call)
 {
     const struct codec_field *first = call->method->request->fields;
@@ -29,10 +45,9 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
     if (date != NULL)
         booking = without_hash (date->series);
     const struct reserve_decide_request *answer = call->request;
-    const struct reservation *deferred =
-        call->method->number == METHOD_NUMBER_RESERVE_DECIDE && (answer->deposit_later || !answer->has_deposit_later)
-            ? calls_load (world, TABLE_RESERVATION, &answer->reservation)
-            : NULL;
+    const struct reservation *decided = call->method->number == METHOD_NUMBER_RESERVE_DECIDE
+                                            ? calls_load (world, TABLE_RESERVATION, &answer->reservation)
+                                            : NULL;
     bool everywhere = calls_is_operator (caller) || caller->principal.kind == PRINCIPAL_KIND_API_KEY;
     for (size_t i = 0; i < world->known_count; i++) {
         const struct calls_known *known = &world->known[i];
@@ -42,17 +57,19 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
         if (!everywhere && (role == 0 || role == MEMBER_ROLE_COURIER))
             continue;
         calls_add_favour (world, &booking, &known->id);
-        if (deferred != NULL && deferred->has_replaces)
-            calls_add_favour (world, &deferred->replaces, &known->id);
+        if (decided == NULL || !decided->has_replaces)
+            continue;
+        const struct id approval = approval_by (known->id);
+        calls_add_favour (
+            world, &decided->replaces, answer->deposit_later || !answer->has_deposit_later ? &known->id : &approval);
     }
 }
 
 void calls_add_favour (struct calls_world *world, const struct id *booking, const struct id *provider)
 {
     struct calls_favour favour = {without_hash (*booking), *provider};
-    for (size_t i = world->favours_count; i-- > 0;)
-        if (memcmp (&world->favours[i], &favour, sizeof favour) == 0)
-            return;
+    if (has_favour (world, booking, *provider))
+        return;
     maitre_assert (world->favours_count < CALLS_FAVOURS_MAX);
     world->favours[world->favours_count++] = favour;
 }
@@ -62,13 +79,9 @@ static const struct offer *binding_offer (
     struct calls_world *world, const struct id *id, const struct id *booking, uint64_t created_ms)
 {
     const struct offer *offer = calls_load (world, TABLE_OFFER, id);
-    struct id whole = without_hash (*booking);
     if (offer == NULL)
         calls_fail ("a booking has an offer that does not exist", booking);
-    for (size_t i = 0; i < world->favours_count; i++)
-        if (id_equal (&world->favours[i].booking, &whole) && id_equal (&world->favours[i].provider, &offer->provider))
-            return NULL;
-    return offer->updated_ms < created_ms ? offer : NULL;
+    return offer->updated_ms < created_ms && !has_favour (world, booking, offer->provider) ? offer : NULL;
 }
 
 /* The rules for taking `count` buckets from `first` on. A day is allowed for the provider's time zone. */
@@ -186,7 +199,7 @@ static void check_reservation (struct calls_world *world, const struct calls_cha
         check_length (offer, run_length (booking, item), id);
         if (!bytes_equal (offer->currency, booking->currency))
             calls_fail ("a booking is in another currency than its offer", id);
-        if (offer->policy.approval)
+        if (offer->policy.approval && !has_favour (world, id, approval_by (offer->provider)))
             calls_fail ("a booking is confirmed without its provider's approval", id);
         if (booking->guest && !offer->policy.guests && world->cause != NULL &&
             world->cause->caller->principal.kind == PRINCIPAL_KIND_GUEST)
