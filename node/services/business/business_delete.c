@@ -10,6 +10,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/photo/photo.h"
@@ -374,5 +375,7 @@ void business_delete_apply (struct service_call *call)
         service_remove (call, &key);
     else
         service_store (call, &key, &deletion_record_type, &deletion);
+    /* A waiting list that was due to be served is hidden once the sweep begins. */
+    call->meta->next_deadline_ms = hold_first_due (deleted_view_open (&(struct deleted_view){0}, call->state));
     service_reply_ok (call, &delete_provider_reply_type, &(struct delete_provider_reply){deletion.stage});
 }
