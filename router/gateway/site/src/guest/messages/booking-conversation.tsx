@@ -30,7 +30,7 @@ export function BookingConversation({ booking, desk }: { booking: Reservation | 
   const query = useQuery(() => read("/v1/reservations/{id}/conversation", { id, provider }), [id], { refreshMs: 5000 });
   const start = async () => (await write("post", "/v1/reservations/{id}/conversation", { id }, { provider, login })).id;
   const { conversation, open } = query.data ?? {};
-  // An operator sees the booking, but is not in its conversation.
+  // An operator or a courier sees the booking, but is not in its conversation.
   if (isRefusal(query.error, "NO_RESERVATION", "UPGRADE_PENDING", "NO_SUCH_METHOD")) return null;
   // A guest for whom somebody else booked may have no page on which to read a message.
   const hasPage = booking.actor === booking.customer || (isCaller(booking.customer) && contact?.email);

@@ -7,10 +7,12 @@ import type { Order } from "@/api/types";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { useNow } from "@/lib/timers";
+import { ErrorMessage } from "@/ui/action";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { numberOf, readDueOrders } from "../orders/describe";
 import { OrderSteps } from "../orders/steps";
 import { useChime } from "./chime";
+import { useGuestMessages } from "./guest-messages";
 import { PauseOrders } from "./pause";
 import { Ticket } from "./ticket";
 import "./kitchen.css";
@@ -64,6 +66,7 @@ export default function KitchenPage() {
   const sound = useChime(waiting?.map(order => `${order.id} ${order.version} ${order.prepaid && order.due_minor}`));
   const views = viewsOf(board.data?.orders ?? [], board.data?.day ?? "", now);
   const shown = views.find(view => view.key === show) ?? views[0];
+  const messages = useGuestMessages(board.data?.orders.map(order => order.id) ?? []);
   const actions = (
     <>
       <div class="kitchen-views" role="group" aria-label={t("Show")}>
@@ -87,12 +90,13 @@ export default function KitchenPage() {
   return (
     <>
       <Page title={t("Kitchen")} actions={actions} class={printed && "no-print"}>
+        {!board.error && <ErrorMessage error={messages.error} />}
         <Loaded query={board}>
           {() =>
             shown?.orders.length ? (
               <div class="kitchen-board">
                 {shown.orders.map(order => (
-                  <Ticket key={order.id} order={order} now={now}>
+                  <Ticket key={order.id} order={order} messages={messages.of(order.id)} now={now}>
                     <OrderSteps order={order}>
                       <button
                         type="button"
@@ -113,7 +117,7 @@ export default function KitchenPage() {
       </Page>
       {printed && (
         <div class="kitchen-paper">
-          <Ticket order={printed} now={now} />
+          <Ticket order={printed} messages={messages.of(printed.id)} now={now} />
         </div>
       )}
     </>

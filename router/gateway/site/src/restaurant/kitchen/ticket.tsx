@@ -8,21 +8,31 @@ import { allergenText } from "../menu/allergens";
 import { lineDate, lineName, RefundedBadge } from "../order/lines";
 import { fullAddress, nearTime, orderHandover } from "../order/words";
 import { destinationOf, numberOf, PaidBadge, StateBadge } from "../orders/describe";
+import type { GuestMessages } from "./guest-messages";
 
 function ageOf({ created_at }: Order, now: number): string {
   const minutes = Math.max(0, Math.floor((now - Date.parse(created_at)) / 60_000));
   return minutes < 120 ? t("{minutes} min", { minutes }) : `${Math.floor(minutes / 60)} h`;
 }
 
-export function Ticket({ order, now, children }: { order: Order; now: number; children?: ComponentChildren }) {
+interface Props {
+  order: Order;
+  messages: GuestMessages | undefined;
+  now: number;
+  children?: ComponentChildren;
+}
+
+export function Ticket({ order, messages, now, children }: Props) {
   const provider = useProvider();
   const { state, promised_at, note } = order;
+  const url = staffUrl(provider, `/orders/${order.id}`);
+  const notes = [...(note ? [note] : []), ...(messages?.texts ?? [])];
   const isLate = state !== "ready" && Date.parse(promised_at ?? "") < now;
   return (
     <article class={`ticket ticket-${state}`} aria-label={t("Order {number}", { number: numberOf(order) })}>
       <div class="ticket-head">
         <h2>
-          <a href={staffUrl(provider, `/orders/${order.id}`)}>
+          <a href={url}>
             {numberOf(order)} {order.contact?.name}
           </a>
         </h2>
@@ -38,7 +48,17 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
         </span>
         {order.tip_minor && <span>{t("with {amount} tip", { amount: money(order.tip_minor, order.currency) })}</span>}
       </p>
-      {note && <p class="ticket-note user-text">{note}</p>}
+      {notes.map((text, index) => (
+        <p key={index} class="ticket-note user-text">
+          {text}
+        </p>
+      ))}
+      {messages?.hasEarlier && <a href={url}>{t("Earlier messages")}</a>}
+      {messages?.conversation && (
+        <a class="no-print" href={url}>
+          {t("Read and reply")}
+        </a>
+      )}
       <ul class="plain-list">
         {order.lines.map((line, index) => (
           <li key={index}>
@@ -49,7 +69,7 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
             <div class="ticket-options">
               {[...(line.options ?? []), lineDate(line, provider.zone)].filter(Boolean).join(", ")}
             </div>
-            <small class={note ? undefined : "ticket-on-paper"}>{allergenText(line)}</small>
+            <small class={notes.length > 0 ? undefined : "ticket-on-paper"}>{allergenText(line)}</small>
           </li>
         ))}
       </ul>

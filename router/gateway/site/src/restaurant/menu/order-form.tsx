@@ -17,7 +17,7 @@ interface Props {
   currency: string | undefined;
   who: Pick<Body<"post", "/v1/orders">, "contact" | "customer">;
   guestKey?: string;
-  onPlaced: (order: { id: string; number?: number }) => void;
+  onPlaced: (order: { id: string; version: number; number?: number }) => void | Promise<void>;
   /** The contact's fields. */
   children: ComponentChildren;
 }
@@ -43,7 +43,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
       { guestKey },
     );
     state.clear();
-    onPlaced(order);
+    await onPlaced(order);
   };
   return (
     <Form

@@ -11,6 +11,7 @@ import { HandoverChoice } from "../menu/handover";
 import { useMenu } from "../menu/menu";
 import { OrderForm } from "../menu/order-form";
 import { Ordering } from "../menu/ordering";
+import { advance } from "./advance";
 import { newCustomerId } from "@/api/new-customer";
 
 /** The handovers that are offered to customers do not bind the desk. */
@@ -30,6 +31,11 @@ export default function NewOrderPage() {
     value: contact[name],
     onChange: (value: string) => state.change({ contact: { ...contact, [name]: value || undefined } }),
   });
+  // The order is placed even if this fails, as it does while a prepayment is due. Its page then shows it as new.
+  const accept = async (order: { id: string; version: number }) => {
+    await advance(order, "accept").catch(() => {});
+    navigate(staffUrl(provider, `/orders/${order.id}`));
+  };
   const next = (
     <div class="row">
       <button type="button" class="primary grow" onClick={() => setFinishing(true)}>
@@ -57,7 +63,7 @@ export default function NewOrderPage() {
             {...{ state, request, quote }}
             currency={quote.data?.currency ?? menu.data?.dishes[0]?.currency}
             who={{ customer, contact }}
-            onPlaced={({ id }) => navigate(staffUrl(provider, `/orders/${id}`))}
+            onPlaced={accept}
           >
             <TextField
               label={t("Name")}

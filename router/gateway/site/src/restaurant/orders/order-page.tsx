@@ -89,7 +89,7 @@ function StaffOrder({ order }: { order: Order }) {
         </section>
         <div class="stack no-print">
           {isDesk && <Folio isOrder about={order.id} />}
-          {isDesk && <BookingConversation key={order.id} booking={order} desk={provider} />}
+          <BookingConversation key={order.id} booking={order} desk={provider} />
           <section class="card stack">
             <h2>{t("Progress")}</h2>
             <Progress order={order} zone={provider.zone} />
