@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useLocation } from "preact-iso/router";
 import { read, readAll, write } from "@/api/client";
 import { accountKeys } from "@/api/guest-key";
@@ -31,29 +32,31 @@ async function countUnread() {
 
 const countApplications = async () => (await read("/v1/signup", {}, asUser)).pending;
 
-function Count({ load }: { load: () => Promise<number | undefined> }) {
-  const { data } = useQuery(load, [useSession().user], { refreshMs: 60_000 });
+function ApplicationCount() {
+  const { data } = useQuery(countApplications, [useSession().user], { refreshMs: 60_000 });
   return data ? <>{` (${data})`}</> : null;
 }
 
 /** The staff pages have their own link to the inbox. */
-export function UserLinks() {
+const linksToMessages = (path: string) => !path.startsWith("/staff/");
+
+export function UserLinks({ unread }: { unread?: number }) {
   const session = useSession();
   const { path } = useLocation();
   const name = usePersonName(session.login ?? undefined, path.startsWith("/account"));
-  const link = (url: string, text: string, count?: () => Promise<number | undefined>) => (
+  const link = (url: string, text: string, count?: ComponentChildren) => (
     <a href={url} aria-current={path === url ? "page" : undefined}>
       {text}
-      {count && <Count load={count} />}
+      {count}
     </a>
   );
   return (
     <>
       {link("/bookings", t("My bookings"))}
-      {!path.startsWith("/staff/") && link("/messages", t("Messages"), countUnread)}
+      {linksToMessages(path) && link("/messages", t("Messages"), unread ? ` (${unread})` : null)}
       {link("/business", t("My business"))}
       {hasRole(session, "courier") && link("/courier", t("Deliveries"))}
-      {hasRole(session, "admin", "operator") && link("/admin", t("Administration"), countApplications)}
+      {hasRole(session, "admin", "operator") && link("/admin", t("Administration"), <ApplicationCount />)}
       {link("/account", name === session.login ? t("Account") : t("Account: {name}", { name }))}
       <ActionButton class="quiet small" onClick={logOut}>
         {t("Log out")}
@@ -66,6 +69,8 @@ export function Header({ brand }: { brand: Provider | undefined }) {
   const session = useSession();
   const { path } = useLocation();
   const toggle = useFoldedMenu();
+  const reader = session.login && linksToMessages(path) && session.user;
+  const unread = useQuery(async () => (reader ? countUnread() : 0), [reader], { refreshMs: 60_000 }).data;
   return (
     <header class="site-header no-print">
       <a class="skip" href="#main" onClick={skip}>
@@ -83,14 +88,16 @@ export function Header({ brand }: { brand: Provider | undefined }) {
         <button
           type="button"
           class="site-menu-button"
-          aria-label={t("Main menu")}
+          aria-label={unread ? `${t("Main menu")}, ${t("{count} unread", { count: unread })}` : t("Main menu")}
           aria-controls="main-menu"
           {...toggle}
-        />
+        >
+          {unread ? <span class="nav-count">{unread}</span> : null}
+        </button>
       )}
       <nav id="main-menu" aria-label={t("Main menu")}>
         {session.login ? (
-          <UserLinks />
+          <UserLinks unread={unread} />
         ) : (
           !/^\/(login|register|reset)/.test(path) && (
             <>

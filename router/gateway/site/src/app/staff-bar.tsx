@@ -15,7 +15,7 @@ const Count = ({ text }: { text: string }) => (
     {text && (
       <>
         {" "}
-        <span class="staff-count">{text}</span>
+        <span class="nav-count">{text}</span>
       </>
     )}
   </>

@@ -15,7 +15,7 @@ import { Loaded, Loading, Page } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
 import { StaffBar } from "./staff-bar";
-import { staffPages, type StaffPages } from "./staff-pages";
+import { hasPage, staffPages, type StaffPages } from "./staff-pages";
 import { SuspensionNotice } from "./suspension";
 
 /** Inside <Live>, so that no change falls between the feed's position and the first read of the inbox. */
@@ -27,7 +27,7 @@ function Pages({ pages, section }: { pages: StaffPages; section: string }) {
       <StaffBar pages={pages} section={section} />
       <SuspensionNotice />
       {isLanding && section !== "deliveries" && (
-        <NeedsYou brief without={section === "kitchen" ? "order" : undefined} />
+        <NeedsYou brief={pages.main.includes("messages")} without={section === "kitchen" ? "order" : undefined} />
       )}
       <Routes routes={staffRoutes} depth={2} />
     </InboxContext.Provider>
@@ -35,10 +35,12 @@ function Pages({ pages, section }: { pages: StaffPages; section: string }) {
 }
 
 function Workplace({ provider, role }: { provider: Provider; role: Role }) {
-  const section = useLocation().path.split("/")[3];
+  const segments = useLocation().path.split("/").slice(3);
+  const [section] = segments;
   const trades = useTrades(provider, section);
   const pages = staffPages(provider, role, trades);
-  if (!section) return trades ? <Redirect to={staffUrl(provider, `/${pages.main[0]}`)} /> : <Loading />;
+  if (!section || !hasPage(provider, role, segments.join("/")))
+    return trades ? <Redirect to={staffUrl(provider, `/${pages.main[0]}`)} /> : <Loading />;
   return (
     <ProviderContext.Provider value={provider}>
       <RoleContext.Provider value={role}>

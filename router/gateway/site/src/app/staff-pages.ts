@@ -66,3 +66,13 @@ export function staffPages(provider: Provider, role: Role, trades: Trades | unde
   ];
   return { main, more: role === "waiter" ? [] : all.filter(page => !main.includes(page)) };
 }
+
+/** What a role reaches through links, besides the pages of its menu. A final slash stands for one record's page. */
+const linkedPages: Partial<Record<Role, string[]>> = { courier: ["orders/"], kitchen: ["messages/"], waiter: ["new"] };
+
+/** `path` is the address below /staff/PROVIDER/. */
+export function hasPage(provider: Provider, role: Role, path: string): boolean {
+  if (role === "owner" || role === "staff") return true;
+  const { main } = staffPages(provider, role, { tables: true, dishes: true });
+  return [...main, ...(linkedPages[role] ?? [])].some(page => path.startsWith(page));
+}
