@@ -36,13 +36,14 @@ async function readCells(offer: Offer, first: string): Promise<Cell[]> {
 }
 
 function restrictionsOf({ effective, offer }: Cell): string[] {
-  const { closed, closed_to_arrival, min_stay = 1, max_stay, min_notice_minutes, max_notice_days } = effective;
+  const { closed, closed_to_arrival, min_stay = 1, max_stay, min_notice_minutes = 0, max_notice_days } = effective;
+  const hours = Math.round(min_notice_minutes / 6) / 10;
   if (closed) return [t("Closed")];
   return [
     closed_to_arrival && (offer.kind === "room" ? t("No arrival") : t("No start")),
     min_stay > 1 && t("Min {min_stay}", { min_stay }),
     max_stay && t("Max {max_stay}", { max_stay }),
-    min_notice_minutes && t("{hours} h notice", { hours: Math.round(min_notice_minutes / 6) / 10 }),
+    hours > 0 && t("{hours} h notice", { hours }),
     max_notice_days !== undefined && t("≤ {days} d ahead", { days: max_notice_days }),
   ].filter(text => typeof text === "string");
 }

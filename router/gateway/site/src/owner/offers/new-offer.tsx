@@ -114,6 +114,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       : undefined;
     // A date is pencilled in, and its deposit comes by bank transfer.
     const week = approval && draft.period === "night" ? 7 * 86_400_000 : undefined;
+    // Without any notice, guests could book an hour that has begun.
+    const min_notice_minutes = kind === "hall" && draft.period !== "night" ? 1 : undefined;
     const values = {
       name,
       currency,
@@ -123,7 +125,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       use,
       terms: Object.values(terms).some(Boolean) ? orderedTerms(terms) : undefined,
       party_price: sibling?.party_price,
-      policy: { guests: true, approval, opening_hours, hold_ttl_ms: week, answer_ttl_ms: week },
+      policy: { guests: true, approval, opening_hours, min_notice_minutes, hold_ttl_ms: week, answer_ttl_ms: week },
     };
     const range = longRange(draft.period === "night", provider.zone);
     const rest = { provider: provider.id, capacity, sale_days: isTable ? 180 : 730, state: "paused" } as const;
