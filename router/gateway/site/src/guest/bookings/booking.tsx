@@ -127,12 +127,14 @@ function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove:
   const stage = stageOf(booking);
   const zone = providersOf(booking.items, expanded)[0]?.zone;
   const isDated = booking.items.some(item => item.from?.includes("-"));
+  const hasLaterTerms = booking.state === "held" && cancellation && !booking.replaces;
   const addToCalendar = async () => download(await readFile("/v1/reservations/{id}.ics", { id }), `${reference}.ics`);
   if (booking.replaces && booking.state !== "held") return null;
   return (
     <section class="card stack">
       <h2>{t("Manage your booking")}</h2>
-      {(stage === "confirmed" || (booking.state === "held" && cancellation && !booking.replaces)) && (
+      {hasLaterTerms && <p>{t("These terms apply once the booking is confirmed:")}</p>}
+      {(stage === "confirmed" || hasLaterTerms) && (
         <Terms
           periods={cancellation}
           lines={booking.lines}
