@@ -19,6 +19,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "settings have one Save and the words of their trade" { browse settings; }
 
 @test "staff notice what needs them, and write to guests" { browse notice; }
+@test "messages, terms and pages reach those whom they concern" { browse attention; }
 @test "a new business gets through its first day" { browse first_day; }
 
 @test "owners undo changes, and businesses are suspended and deleted" { browse owner_changes; }
