@@ -17,7 +17,7 @@ async function takeaway (role = "owner") {
 }
 
 task ("a ticket shows the guest's messages live, and keeps them once they are read", async () => {
-  const { house, user, guest, soup } = await takeaway ("owner");
+  const { house, user, guest, soup } = await takeaway ("kitchen");
   const placed = await order (house, "Ann", [soup], { token: guest.token });
   for (const name of ["Ben", "Cy", "Di", "Ed", "Flo"]) await order (house, name, [soup]);
   const page = await visit (`${house.staff}/kitchen`, { user }), ticket = page.getByRole ("article", { name: "Order #1" });
