@@ -12,8 +12,9 @@
 #define STRONG_CHARACTERS_MIN 10
 #define STRONG_BITS_MIN 26.6 /* 100 million guesses: a score of 3 in zxcvbn */
 #define RATED_BYTES_MAX 20   /* zxcvbn's time grows exponentially with the length of a repetitive text */
+#define FOLDED_SIZE 1024
 #define STAND_IN "you"
-#define WORD_LETTERS_MAX 16
+#define WORD_LETTERS_MAX 13
 #define WORD_LETTER_BITS 1.2 /* a word of ten letters counts as one of the 4,000 most common */
 
 /* Text that the codec has read is well-formed UTF-8. */
@@ -106,15 +107,37 @@ static bool is_decorated_word (struct bytes password)
     return letters > 0 && (double) letters * WORD_LETTER_BITS + rest_bits < STRONG_BITS_MIN;
 }
 
+/* zxcvbn rates bytes, so each character becomes one. The full-width forms become the ASCII that they show. */
+static const char *fold (struct bytes text, char *out, size_t size)
+{
+    size_t len = 0;
+    for (size_t at = 0; at < text.len && len + 1 < size;) {
+        uint32_t c = next_character (text, &at);
+        out[len++] = (char) (c < 0x80 ? c : c >= 0xff01 && c <= 0xff5e ? c - 0xfee0 : 0x80 + c % 127);
+    }
+    out[len] = '\0';
+    return out;
+}
+
+static bool begins_strongly (struct bytes login, const char *folded)
+{
+    static const char *const common[] = {"maitred", "passwort", "mot de passe", "contraseña", "パスワード"};
+    enum { COMMON = sizeof common / sizeof *common };
+    char name[LOGIN_LEN_MAX + 1], start[RATED_BYTES_MAX + 1], text[RATED_BYTES_MAX + 1];
+    char words[COMMON][RATED_BYTES_MAX + 1];
+    const char *known[COMMON + 3] = {fold (login, name, sizeof name), fold (login, start, sizeof start)};
+    for (size_t i = 0; i < COMMON; i++)
+        known[i + 2] = fold (bytes_text (common[i]), words[i], sizeof words[i]);
+    cut_for_rating (name, bytes_text (folded), text);
+    return text[0] != '\0' && ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN;
+}
+
 static bool is_strong (struct bytes login, struct bytes password)
 {
-    char name[LOGIN_LEN_MAX + 1], start[RATED_BYTES_MAX + 1], text[RATED_BYTES_MAX + 1];
-    const char *known[] = {name, "maitred", start, "passwort", "mot de passe", "contraseña", NULL};
-    snprintf (name, sizeof name, "%.*s", (int) login.len, (const char *) login.data);
-    snprintf (start, sizeof start, "%.*s", RATED_BYTES_MAX, name);
-    cut_for_rating (name, password, text);
-    return is_long (password, STRONG_CHARACTERS_MIN) && text[0] != '\0' &&
-           ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN && !is_decorated_word (password);
+    char folded[FOLDED_SIZE] = "";
+    const char *later_words = strchr (fold (password, folded, sizeof folded) + RATED_BYTES_MAX, ' ');
+    return is_long (password, STRONG_CHARACTERS_MIN) && !is_decorated_word (password) &&
+           (begins_strongly (login, folded) || (later_words != NULL && begins_strongly (login, later_words + 1)));
 }
 
 bool new_credentials_fine (

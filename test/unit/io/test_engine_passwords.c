@@ -188,6 +188,16 @@ static void test_engine_passwords__one_word_is_weak_in_any_language (void **stat
     assert_false (is_strong ("ann", "contraseña123"));
     assert_false (is_strong ("ann", "SCHMETTERLING"));
     assert_false (is_strong ("ann", "mot de passe 1"));
+    assert_false (is_strong ("ann", "ああああああああああ"));
+    assert_false (is_strong ("ann", "😀😀😀😀😀😀😀😀😀😀"));
+    assert_false (is_strong ("ann", "密码密码密码密码密码"));
+    assert_false (is_strong ("ann", "１２３４５６７８９０"));
+    assert_false (is_strong ("ann", "パスワード12345"));
+    assert_false (is_strong ("ann", "password password password password"));
+    assert_true (is_strong ("ann", "internationalization walrus 83 oboe"));
+    assert_true (is_strong ("ann", "vobatukemirazolu"));
+    assert_true (is_strong ("ann", "紫色大象在冰箱里弹钢琴七次"));
+    assert_true (is_strong ("ann", "фонарь огурец река гобой"));
     assert_true (is_strong ("ann", "Gurke Anker Geige"));
     assert_true (is_strong ("ann", "gurkeankergeigewolke"));
     assert_true (is_strong ("ann", "Willkommen#83)1^5"));
