@@ -122,5 +122,7 @@ enum task_end payment_run (struct run *run, const struct maitred_task *task)
     struct payment_visit visit = {.stripe = {run, NULL}, .attempts = task->attempts};
     if (maitre_id_is_zero (&task->about))
         return payment_events_run (run, task);
+    if (task->data.len == 0 && maitre_id_equal (&task->about, &task->task))
+        return payment_probe_run (run, task);
     return task->data.len > 0 ? payment_refund_lost (run, task) : visit_payment (&visit, &task->about);
 }

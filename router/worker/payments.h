@@ -70,6 +70,10 @@ bool payment_events_follow (struct run *run, const char *account);
 /* An account's events are read more often while one of its payments waits. */
 void payment_events_expect (const struct payment_visit *visit);
 
+/* Starts a probe: a task about itself that fails until Stripe answers again, and so makes the cluster's status warn. */
+void payment_probe_request (const struct worker *worker);
+enum task_end payment_probe_run (struct run *run, const struct maitred_task *task);
+
 /* On the main thread: starts the reads that are due, and takes back their jobs. */
 void payment_events_tick (struct worker *worker, uint64_t now);
 void payment_events_reload (struct worker *worker);

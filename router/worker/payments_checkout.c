@@ -145,7 +145,10 @@ static enum task_end open_page (struct payment_visit *visit)
         result = post (visit, (struct stripe_request){.collection = "checkout/sessions", .form = &form}, &session);
     if (result != STRIPE_OK) {
         bool overdue = visit->attempts >= OPEN_ATTEMPTS && wall_ms () > payment->created_ms + OPEN_MS;
-        return overdue || result == STRIPE_BAD_KEY ? payment_refuse (visit, run->error) : payment_fail (visit, result);
+        if (!overdue && result != STRIPE_BAD_KEY)
+            return payment_fail (visit, result);
+        payment_probe_request (run->worker);
+        return payment_refuse (visit, run->error);
     }
     const char *id = stripe_text (session, "id"), *url = stripe_text (session, "url");
     visit->waits = *id != '\0' && strncmp (url, "http", 4) == 0;

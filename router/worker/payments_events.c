@@ -15,6 +15,8 @@
 #define INTERVAL_DIVISOR 40      /* ... and later this part of its waiting time: about 200 reads in the first hour */
 #define FAILED_MS 60000          /* the longest pause after a failure that may pass */
 #define ALARM_FAILURES 10        /* reads in a row */
+#define PROBE_ATTEMPTS 3         /* then the status warns, and a probe stops counting so that it is never abandoned */
+#define PROBE_PAUSES 30          /* from then on it waits this many times the first pause of a task */
 #define OVERLAP_S 300            /* an event can appear in the list later than newer ones */
 #define NEW_ACCOUNT_MS 3600000   /* how far back a connected account's first read goes */
 #define WAITING_MS_MAX 172800000 /* then a round is as frequent as any read */
@@ -38,6 +40,7 @@ struct account {
 struct payment_events {
     pthread_mutex_t lock;
     struct account *accounts;
+    _Atomic bool wants_probe, probe_fails;
     unsigned reading; /* this and the rest belong to the main thread */
     uint64_t load_ms;
     bool loading;
@@ -322,7 +325,35 @@ enum task_end payment_events_run (struct run *run, const struct maitred_task *ta
     return task->data.len > 0 ? read_events (run, (const char *) task->data.data) : load_marks (run);
 }
 
+/* ---- the probe */
+
+void payment_probe_request (const struct worker *worker)
+{
+    worker->payment_events->wants_probe = true;
+}
+
+enum task_end payment_probe_run (struct run *run, const struct maitred_task *task)
+{
+    struct stripe_form form = {0};
+    stripe_form_add_number (&form, "limit", 1);
+    const struct stripe_request request = {.collection = "events", .form = &form};
+    enum stripe_result result = stripe_send (&(struct stripe){run, NULL}, &request, NULL);
+    bool fails = result != STRIPE_OK && !stripe_is_final (result);
+    run->worker->payment_events->probe_fails = fails;
+    if (!fails || task->attempts < PROBE_ATTEMPTS)
+        return fails ? TASK_AGAIN : TASK_DONE;
+    run->later_ms = PROBE_PAUSES * run->worker->options.retry_ms;
+    return TASK_LATER;
+}
+
 /* ---- the schedule, on the main thread */
+
+static bool start_probe (struct shard *shard)
+{
+    const struct maitred_task task = {
+        .task = shard->about, .kind = MAITRED_TASK_KIND_PAYMENT, .provider = shard->about, .about = shard->about};
+    return shard_take_up (shard, &task);
+}
 
 static bool start (struct worker *worker, const char *name)
 {
@@ -366,6 +397,8 @@ static struct account *next_due (const struct worker *worker, uint64_t now)
 void payment_events_tick (struct worker *worker, uint64_t now)
 {
     struct payment_events *events = worker->payment_events;
+    for (uint32_t i = 0; events->wants_probe && i < worker->shards_count; i++)
+        events->wants_probe = !start_probe (&worker->shards[i]);
     if (!events->loading && now >= events->load_ms) {
         events->loading = start (worker, "");
         events->load_ms = now + worker->options.round_ms;
@@ -421,7 +454,9 @@ void payments_ended (struct worker *worker, const struct job *job)
     if (account != NULL) {
         account->reading = false;
         account->failed = job->end == TASK_AGAIN;
-        account->failures = job->end == TASK_DONE ? 0 : account->failures + 1;
+        if (account->failed)
+            payment_probe_request (worker);
+        account->failures = job->end == TASK_DONE || events->probe_fails ? 0 : account->failures + 1;
         bool lasts = job->end == TASK_DEAD || account->failures >= ALARM_FAILURES;
         if (!account->alarmed || job->end == TASK_DONE)
             account->alarmed = lasts && !account->removed && raise_alarm (worker, name, job->error);
