@@ -250,7 +250,8 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_GATEWAY_DOWN)
         describe_gateways (facts, text);
     else if (problem->kind == HEALTH_MAIL_FAILING)
-        snprintf (message, size, "Some mail has failed three times or more, and has not been sent.");
+        snprintf (
+            message, size, "Some mail has failed three times or more, or many addresses were refused within an hour.");
     else if (problem->kind == HEALTH_PAYMENTS_FAILING)
         snprintf (message, size, "Some card payments or refunds are stuck, or keep failing.");
     else if (problem->kind == HEALTH_CALENDARS_FAILING)

@@ -18,9 +18,9 @@ struct session {
     uint64_t started_ms;
     const char *text; /* what is left to upload */
     size_t left;
-    char command[5];               /* the verb of the last command */
-    char refused[5];               /* the verb that the server refused, */
-    char reply[WORKER_ERROR_SIZE]; /* and the first line of its reply; empty: it refused nothing */
+    char command[5];  /* the verb of the last command */
+    char refused[5];  /* the verb that the server refused, */
+    char reply[2048]; /* and the lines of its reply; empty: it refused nothing */
     char why[CURL_ERROR_SIZE];
 };
 
@@ -51,9 +51,11 @@ static int trace (
         memcpy (session->command, data, 4);
     bool refuses = type == CURLINFO_HEADER_IN && len >= 3 && (data[0] == '4' || data[0] == '5');
     bool continues = session->reply[0] != '\0' && strcmp (session->refused, session->command) == 0;
-    if (refuses && !continues && strcmp (session->command, "QUIT") != 0) {
+    if (refuses && strcmp (session->command, "QUIT") != 0) {
         memcpy (session->refused, session->command, sizeof session->refused);
-        snprintf (session->reply, sizeof session->reply, "%.*s", (int) len, data);
+        size_t used = continues ? strlen (session->reply) : 0, code_len = continues && len > 3 ? 4 : 0;
+        snprintf (session->reply + used, sizeof session->reply - used, "%s%.*s", continues ? " " : "",
+            (int) (len - code_len), data + code_len);
         session->reply[strcspn (session->reply, "\r\n")] = '\0';
     }
     return 0;
@@ -194,7 +196,7 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
     enum mail_refusal refusal = mail_refusal_read (session.refused, session.reply);
     run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
     if (refusal == MAIL_REFUSAL_RECIPIENT)
-        run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);
+        run_say (run, TASK_ERROR_ADDRESS_REFUSED ": %s", session.reply);
     else
         explain (run, &session, code);
     return refusal == MAIL_REFUSAL_RECIPIENT || refusal == MAIL_REFUSAL_MESSAGE ? TASK_DEAD : TASK_AGAIN;

@@ -22,11 +22,22 @@ static bool has_status (const char *text, const char *const *codes)
     return *codes != NULL;
 }
 
-/* The wording of RFC 5321, 4.2.3. Servers also use it for a policy, which a status or a further line then names. */
+/* The wording of RFC 5321, 4.2.3. Servers also use it for a policy, which a status or further words then name. */
 static bool is_mailbox_unavailable (const char *reply)
 {
-    return strncmp (reply, "550 ", 4) == 0 && mentions (reply, LIST ("mailbox unavailable")) &&
-           !mentions (reply, LIST (" 5.7.", "relay", "policy", "quota", "authenticat"));
+    const char *wording = "mailbox unavailable", *rest = strcasestr (reply, wording);
+    if (rest == NULL || strncmp (reply, "550 ", 4) != 0 || mentions (reply, LIST (" 5.7.", "relay")))
+        return false;
+    rest += strlen (wording);
+    rest += strspn (rest, ". ");
+    return *rest == '\0' || strncmp (rest, "(S20", 4) == 0; /* Outlook appends a code */
+}
+
+static bool names_policy (const char *text)
+{
+    return mentions (
+        text, LIST ("relaying", "to relay", "relay not", "denied", "not permitted", "not allowed", "policy", "quota",
+                  "limit", "too many", "exceed", "authenticat", "blocked", "spam", "later", "temporar"));
 }
 
 enum mail_refusal mail_refusal_read (const char *command, const char *reply)
@@ -42,14 +53,15 @@ enum mail_refusal mail_refusal_read (const char *command, const char *reply)
         return MAIL_REFUSAL_SENDER;
     if (reply[0] != '5')
         return MAIL_REFUSAL_UNCLEAR;
+    if (!at_recipient && has_status (text, LIST ("5.2.3", "5.3.4", "5.6.1", "5.6.2", "5.6.3", "5.6.5")))
+        return MAIL_REFUSAL_MESSAGE; /* too large, or its content cannot be converted */
+    if (names_policy (text))
+        return MAIL_REFUSAL_UNCLEAR;
     if (has_status (text, LIST ("5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10")))
         return MAIL_REFUSAL_RECIPIENT;
-    if (!at_recipient) /* too large, or its content cannot be converted */
-        return has_status (text, LIST ("5.2.3", "5.3.4", "5.6.1", "5.6.2", "5.6.3", "5.6.5")) ? MAIL_REFUSAL_MESSAGE
-                                                                                              : MAIL_REFUSAL_UNCLEAR;
     bool is_unknown =
         has_status (text, LIST ("5.2.1")) || is_mailbox_unavailable (reply) ||
         mentions (text, LIST ("no such user", "no such recipient", "no such mailbox", "user unknown", "unknown user",
                             "unknown recipient", "invalid recipient", "unrouteable address"));
-    return is_unknown ? MAIL_REFUSAL_RECIPIENT : MAIL_REFUSAL_UNCLEAR;
+    return at_recipient && is_unknown ? MAIL_REFUSAL_RECIPIENT : MAIL_REFUSAL_UNCLEAR;
 }

@@ -9,7 +9,7 @@ enum mail_refusal {
     MAIL_REFUSAL_MESSAGE,   /* final */
 };
 
-/* `command` is the verb that was refused, such as "RCPT", and `reply` the first line of the answer. */
+/* `command` is the verb that was refused, such as "RCPT", and `reply` the lines of the answer, joined. */
 enum mail_refusal mail_refusal_read (const char *command, const char *reply);
 
 #endif

@@ -5,7 +5,7 @@ import { ask, beside, provider, until, worker } from "./rig.mjs";
 import { mailServer } from "./smtp.mjs";
 
 test ("a refused mail raises an alarm, shows at the desk, blocks no other, and goes out after the repair", async () => {
-  const replies = { "ann@example.com": "550 The from address does not match a verified Sender Identity.",
+  const replies = { "ann@example.com": "550-5.1.1 No such user\r\n550 The from address does not match a verified Sender Identity.",
     "bob@example.com": "554 5.7.1 Rejected", "typo@example.com": "550 5.1.1 User unknown" }, accepted = [];
   const { url } = await mailServer ({ accept: async to => replies[to] ?? (accepted.push (to), "250 kept") });
   const id = await provider ({ address: "1 Quay" }), offer = beside (id), [ann, bob, typo] = [beside (id), beside (id), beside (id)];

@@ -260,12 +260,14 @@ static void test_worker_mail__only_a_clear_refusal_is_final (void **state)
 {
     (void) state;
     static const char *const final[] = {"550 5.1.1 User unknown", "550-5.1.1 No such account", "556 5.1.10 Null MX",
-        "550 No such user here", "550 Requested action not taken: mailbox unavailable",
+        "550 No such user here", "550 5.1.1 User unknown in relay recipient table",
+        "550 Requested action not taken: mailbox unavailable",
         "550 5.5.0 Requested action not taken: mailbox unavailable (S2017062302)"};
     static const char *const passing[] = {"", "450 4.1.1 Later", "530 5.7.0 Authentication required",
         "550 5.4.5 Daily quota exceeded", "554 5.7.1 Relay access denied", "550 relay not permitted",
         "550 5.1.0 Sender address rejected", "553 5.1.8 Sender's domain not found", "550 Access denied",
-        "550 5.1.1 Sender address rejected: User unknown", "552 5.2.2 Over quota",
+        "550 5.1.1 Sender address rejected: User unknown", "552 5.2.2 Over quota", "550 5.1.1 Relaying denied",
+        "550 Mailbox unavailable: too many messages per hour", "550 Mailbox unavailable: unpaid bill",
         "450 Requested mail action not taken: mailbox unavailable", "550 5.7.1 Mailbox unavailable",
         "550 Mailbox unavailable: unable to relay", "550-Requested action not taken: mailbox unavailable"};
     static const char *const of_sender[] = {"554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
