@@ -9,9 +9,11 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include "router/worker/calendar_rule.h"
 #include "schemas/formats/date.h"
+#include "schemas/formats/task_error.h"
 #include "schemas/runtime/checksum.h"
 
 #define LINE_SIZE 16384   /* of an unfolded line; the rest of a longer one is not read */
@@ -51,6 +53,7 @@ struct source {
 struct reading {
     struct calendar_feed *feed;
     int64_t first_day, steps_left;
+    int64_t cut_day; /* the first arrival of a repetition that was left out; INT64_MAX: none */
     bool has_series, reads_series;
     size_t singles_count; /* the events of the first pass */
     size_t replacements_count;
@@ -239,8 +242,12 @@ static void add_event (struct reading *reading, icalcomponent *event, const stru
     }
     bool is_full = feed->count == CALENDAR_FEED_EVENTS_MAX;
     size_t at = is_full ? find_later_repetition (reading, arrival) : feed->count++;
-    if (is_full)
+    if (is_full && reading->reads_series) {
+        int64_t omitted = at < feed->count ? feed->events[at].arrival : arrival;
+        reading->cut_day = omitted < reading->cut_day ? omitted : reading->cut_day;
+    } else if (is_full) {
         note_problem (feed, event, "is beyond the limit of 400 current events");
+    }
     if (at == CALENDAR_FEED_EVENTS_MAX)
         return;
     put_event (feed, at, event, period);
@@ -452,13 +459,17 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
     size_t mark_len = len >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     feed->count = feed->skipped = 0;
     feed->error[0] = '\0';
-    struct reading reading = {.feed = feed, .first_day = first_day, .steps_left = CALENDAR_RULE_STEPS_MAX};
+    struct reading reading = {
+        .feed = feed, .first_day = first_day, .steps_left = CALENDAR_RULE_STEPS_MAX, .cut_day = INT64_MAX};
     const char *problem = len > 0 ? read_outline (&reading, text + mark_len, text + len) : NOT_A_CALENDAR;
     if (problem == NULL && reading.has_series) {
         reading.reads_series = true;
         reading.singles_count = feed->count;
         problem = read_outline (&reading, text + mark_len, text + len);
     }
+    if (feed->error[0] == '\0' && reading.cut_day != INT64_MAX)
+        strftime (feed->error, sizeof feed->error, TASK_ERROR_FEED_CUT "%F on; only earlier nights are freed",
+            gmtime_r (&(time_t){reading.cut_day * DAY_S}, &(struct tm){0}));
     if (problem == NULL)
         return;
     feed->count = feed->skipped = 0;

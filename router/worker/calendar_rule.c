@@ -56,6 +56,19 @@ static bool drop_times (struct icalrecurrencetype *parts)
     return parts->freq >= ICAL_DAILY_RECURRENCE;
 }
 
+/* Without BYMONTH, libical applies a yearly BYMONTHDAY to one month only. False if naming all could change the rule. */
+static bool name_months (struct icalrecurrencetype *parts)
+{
+    const short end = ICAL_RECURRENCE_ARRAY_MAX;
+    if (parts->freq != ICAL_YEARLY_RECURRENCE || parts->by_month_day[0] == end || parts->by_month[0] != end)
+        return true;
+    for (short month = 1; month <= 12; month++)
+        parts->by_month[month - 1] = month;
+    parts->by_month[12] = end;
+    return parts->by_day[0] == end && parts->by_week_no[0] == end && parts->by_year_day[0] == end &&
+           parts->by_set_pos[0] == end;
+}
+
 /* It counts by itself, because libical takes either COUNT or UNTIL, and UNTIL is what bounds its search. */
 static const char *walk (
     const struct calendar_rule *rule, struct icalrecurrencetype *parts, int64_t last_day, int64_t *steps_left)
@@ -101,7 +114,7 @@ const char *calendar_rule_expand (const struct calendar_rule *rule, int64_t *ste
         return NULL;
     /* libical ignores BYSETPOS in days and weeks. */
     bool has_position = parts.freq < ICAL_MONTHLY_RECURRENCE && parts.by_set_pos[0] != ICAL_RECURRENCE_ARRAY_MAX;
-    if (has_other_calendar || has_position || !drop_times (&parts))
+    if (has_other_calendar || has_position || !drop_times (&parts) || !name_months (&parts))
         return "repeats in a way that is not supported";
     return walk (rule, &parts, last_day < rule->last_day ? last_day : rule->last_day, steps_left);
 }

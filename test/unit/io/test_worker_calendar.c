@@ -135,6 +135,7 @@ static void test_calendar_feed__lists_each_repetition (void **state)
         {TWO_NIGHTS "RRULE:FREQ=WEEKLY;UNTIL=20470514T235959Z", "1-3 8-10"},
         {TWO_NIGHTS "RRULE:FREQ=WEEKLY;BYDAY=WE,SA;COUNT=3", "1-3 4-6 8-10"},
         {TWO_NIGHTS "RRULE:FREQ=MONTHLY;BYDAY=1WE;COUNT=2", "1-3 36-38"},
+        {TWO_NIGHTS "RRULE:FREQ=YEARLY;BYMONTHDAY=1;COUNT=3", "1-3 32-34 62-64"},
         {TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=4\nEXDATE;VALUE=DATE:20470501,20470522\nEXDATE:20470508", "15-17"},
         {TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=2\nRDATE;VALUE=DATE:20470508,20470520", "8-10 20-22 1-3"},
         {TWO_NIGHTS "RDATE;VALUE=PERIOD:20470510T100000/P4D,20470520T100000/20470521T090000", "10-14 20-21 1-3"},
@@ -173,10 +174,12 @@ static void test_calendar_feed__keeps_single_events_and_the_nearest_repetitions 
 {
     (void) state;
     read_text (CALENDAR (EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") STAY));
-    assert_non_null (strstr (feed.error, "limit of 400"));
+    assert_non_null (strstr (feed.error, "limit of 400 events are left out from 2047-11-16 on"));
     assert_string_equal (feed.events[0].uid, "good");
     for (size_t i = 0; i < CALENDAR_FEED_EVENTS_MAX; i++)
         assert_in_range (feed.events[i].arrival, MAY_1, MAY_1 + 199);
+    read_text (CALENDAR (EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") EVENT (TWO_NIGHTS "RDATE:junk\n")));
+    assert_non_null (strstr (feed.error, "nothing is freed"));
 }
 
 static void test_calendar_feed__says_when_it_has_too_many_events (void **state)

@@ -8,6 +8,7 @@
  *
  * Invariants
  *   1. Only a feed that was read completely, and has some event or is confirmed to have none, frees anything.
+ *      One that lacks only its farthest repetitions counts as complete for the nights before them.
  *   2. A reservation follows its stay only when the portal changes that stay, so other changes by the desk are kept.
  *   3. An export has neither the stays of its own portal nor the dates that a portal has only blocked. Either would echo.
  *   4. A calendar's `conflicts` counts the stays of its import for which portal_is_conflict holds.

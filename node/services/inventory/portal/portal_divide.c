@@ -51,7 +51,7 @@ static void keep_closures (struct division *work)
     const struct night_set known = work->portal->import.taken.closures;
     work->closures.runs = service_alloc (work->portal->call, known.runs_count * sizeof *known.runs);
     for (size_t i = 0; i < known.runs_count; i++)
-        if (!work->feed->frees || is_shown (work, known.runs[i].begin, known.runs[i].end))
+        if (known.runs[i].end > work->feed->frees_until || is_shown (work, known.runs[i].begin, known.runs[i].end))
             work->closures.runs[work->closures.runs_count++] = known.runs[i];
 }
 
@@ -61,15 +61,20 @@ static void keep_echoes (struct division *work)
     struct service_call *call = work->portal->call;
     struct calendar_taken *taken = &work->portal->import.taken;
     work->echoes = taken->echoes;
-    if (!work->feed->complete)
+    bool frees = work->feed->frees_until > 0;
+    if (!work->feed->complete && !frees)
         return;
-    work->echoes = night_set_common (call, work->echoes, work->feed->frees ? work->shown : work->exported);
+    struct night_set beyond =
+        frees ? portal_feed_keeps (work->portal, work->feed, work->echoes) : (struct night_set){0};
+    work->echoes = night_set_minus (call, work->echoes, beyond);
+    work->echoes = night_set_common (call, work->echoes, frees ? work->shown : work->exported);
     struct night_set stale = night_set_minus (call, work->echoes, work->exported);
     if (night_set_minus (call, stale, taken->stale).runs_count > 0)
         taken->stale_ms = call->time_ms;
     else if (call->time_ms >= taken->stale_ms + STALE_MS)
         work->echoes = night_set_minus (call, work->echoes, stale);
     taken->stale = stale;
+    work->echoes = night_set_union (call, work->echoes, beyond);
 }
 
 /* ---- what is new */
@@ -163,6 +168,6 @@ void portal_divide (struct portal *portal, struct portal_feed *feed)
     taken->closures = to_store (&work, work.closures, night_set_of (work.new_closures, work.new_closures_count));
     taken->echoes = to_store (&work, work.echoes, night_set_of (work.new_echoes, work.new_echoes_count));
     taken->stale = to_store (&work, taken->stale, none);
-    taken->tentative =
-        to_store (&work, feed->frees ? none : taken->tentative, portal_feed_nights (portal, feed, PORTAL_TENTATIVE));
+    taken->tentative = to_store (
+        &work, portal_feed_keeps (portal, feed, taken->tentative), portal_feed_nights (portal, feed, PORTAL_TENTATIVE));
 }

@@ -27,10 +27,10 @@ struct portal_period {
 struct portal_feed {
     struct portal_period *periods; /* the events, and then the stays that portal_divide has found in them */
     size_t count;
-    bool complete; /* every event could be read */
-    bool frees;    /* invariant 1 of portal.h */
-    bool first;    /* the calendar's first fetch */
-    bool overflow; /* a limit was reached */
+    bool complete;        /* every event could be read */
+    uint64_t frees_until; /* it frees the nights before this day: invariant 1 of portal.h */
+    bool first;           /* the calendar's first fetch */
+    bool overflow;        /* a limit was reached */
     /* For each stored stay: its period, or NULL. A period without dates says that the stay is unchanged. */
     const struct portal_period **partners;
 };
@@ -39,6 +39,10 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
 
 /* The nights from today on of the periods that are not matched and have one of these claims. */
 struct night_set portal_feed_nights (const struct portal *portal, const struct portal_feed *feed, unsigned claims);
+
+/* Those of the nights that the feed cannot free. */
+struct night_set portal_feed_keeps (
+    const struct portal *portal, const struct portal_feed *feed, struct night_set nights);
 
 /* Gives each taken or tentative night to a stored stay, a new period of PORTAL_STAY, or the import's `taken`. */
 void portal_divide (struct portal *portal, struct portal_feed *feed);

@@ -11,7 +11,7 @@ static void take_blocks (struct portal *portal, const struct portal_feed *feed)
 {
     struct calendar_import *import = &portal->import;
     struct calendar_nights past = {0, portal->today};
-    struct night_set known = night_set_of (import->wanted, feed->frees ? 0 : import->wanted_count);
+    struct night_set known = portal_feed_keeps (portal, feed, night_set_of (import->wanted, import->wanted_count));
     struct night_set blocks = night_set_union (portal->call, portal_feed_nights (portal, feed, PORTAL_BLOCK),
         night_set_minus (portal->call, known, night_set_of (&past, 1)));
     import->wanted = blocks.runs;
@@ -76,6 +76,8 @@ static void pair (const struct portal *portal, struct portal_feed *feed, enum li
     for (enum likeness likeness = SAME_UID_AND_DATES; likeness <= last; likeness++)
         for (size_t i = 0; i < import->stays_count; i++) {
             const struct calendar_stay *stay = &import->stays[i];
+            if (likeness == OVERLAPPING && !feed->complete && stay->departure > feed->frees_until)
+                continue; /* its event may be among those that could not be read */
             if (partners[i] == NULL && likeness >= SAME_DATES && stay->uid != 0 && portal_is_prepaid (portal, stay))
                 continue;
             for (size_t k = 0; k < feed->count && partners[i] == NULL; k++) {
@@ -138,8 +140,7 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
     bool keeps = false;
     pair (portal, &feed, SAME_UID);
     portal_divide (portal, &feed);
-    /* The event of an unmatched stay may be among those that could not be read. */
-    pair (portal, &feed, feed.complete ? OVERLAPPING : SAME_DATES);
+    pair (portal, &feed, OVERLAPPING);
     for (size_t i = 0; i < import->stays_count; i++) {
         const struct portal_period *partner = feed.partners[i];
         stays[count] = import->stays[i];
@@ -147,7 +148,7 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
             if (partner->departure > 0)
                 take_booking (portal, &stays[count], partner);
             match.notes[count++] = partner->note;
-        } else if (take_absence (portal, &stays[count], feed.frees, feed.complete)) {
+        } else if (take_absence (portal, &stays[count], stays[count].departure <= feed.frees_until, feed.complete)) {
             keeps = keeps || (!stays[count].gone && !stays[count].dismissed && stays[count].arrival >= portal->today);
             count++;
         }
@@ -158,7 +159,7 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
     take_blocks (portal, &feed);
     keeps = keeps || import->wanted_count > 0 ||
             night_set_end (portal_withheld (portal, import->taken.echoes)) > portal->today;
-    match.empty = feed.complete && !feed.frees && keeps;
+    match.empty = feed.complete && feed.frees_until == 0 && keeps;
     match.overflow = match.overflow || feed.overflow;
     return match;
 }
