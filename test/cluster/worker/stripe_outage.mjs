@@ -8,7 +8,7 @@ test ("a payment that is declined for the key raises an alarm, which ends with t
   let status = 200, requests = 0;
   const port = await listen (createServer ((_, response) => {
     requests++;
-    response.writeHead (status).end (JSON.stringify ({ object: "list", data: [] }));
+    response.writeHead (status).end (JSON.stringify (status === 200 ? { object: "list", data: [] } : { error: {} }));
   }));
   const id = await provider ({ address: "1 Quay" }), [offer, reservation, payment] = [beside (id), beside (id), beside (id)];
   const alarms = async () => (await ask ("cluster.Status", {})).problems.some (one => one.kind === "payments_failing");
