@@ -5,6 +5,7 @@ import { call } from "../gateway/door.mjs";
 import { newFactor, recoveryCode } from "../gateway/totp.mjs";
 import { ask, until } from "../worker/rig.mjs";
 import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
+import { business, checkOut, offer } from "./guest_town.mjs";
 import { enter, follow, hotel, press, see, stay, withMail } from "./owner_helpers.mjs";
 
 const other = "walnut ferry lantern";
@@ -244,7 +245,7 @@ task ("N3: a staff invitation explains itself and brings its address", () => wit
   await enter (owner, { "E-mail or login": email });
   await press (owner, "Send the invitation");
   const page = await visit ((await mailTo (email, "Join the team")).links[0], { viewport: phone });
-  await see (page, "You are invited.");
+  await see (page, "unless it has expired or been withdrawn");
   await enter (page, { Name: "Mia Rossi", Password: password });
   await checkPage (page, "accounts-invited");
   await press (page, "Create my account");
@@ -329,6 +330,102 @@ task ("N3: an order's link puts it into an account", async () => {
   await press (laptop, "Remove from my account");
   await see (laptop, "Add to my account");
 });
+
+task ("N12: an invitation for somebody else leads to their account", () => withMail (async mailTo => {
+  const own = newAddress (), email = newAddress (), user = { login: await withLoginAddress (own) }, { id } = await hotel ();
+  await api ("POST", `/v1/providers/${id}/invitations`, { email, role: "staff" });
+  const page = await visit (`/staff/${id}`, { user });
+  await see (page, `add ${own} to the staff`);
+  await page.goto ((await mailTo (email, "Join the team")).links[0]);
+  await see (page, `Accept as ${own} instead`);
+  await checkPage (page, "accounts-other-invited");
+  await api ("POST", `/v1/providers/${id}/invitations/withdraw`, { email });
+  await press (page, `Log out and continue as ${email}`);
+  await see (page, "unless it has expired or been withdrawn");
+  await finishRegistering (page, "Nina");
+  await press (page, "Accept the invitation");
+  await see (page, "This invitation was withdrawn");
+}));
+
+task ("N12: new contact details reach the bookings and the business that had the old ones", () => withMail (async mailTo => {
+  const old = newAddress (), email = newAddress (), login = await withLoginAddress (old), { room } = await hotel ();
+  const { user: owner, access_token: token } = await post ("/v1/login", { login, password });
+  const inn = await hotel ({ owner, email: old }), contact = { name: "Ann", email: old, telephone: "111" };
+  await api ("PUT", `/v1/users/${login}/profile`, { profile: contact }, token);
+  const friend = { name: "Tom", email: newAddress (), telephone: "999" };
+  const made = await Promise.all ([contact, friend].map (one => api ("POST", "/v1/reservations", { ...stay (room), contact: one }, token)));
+  const page = await visit ("/account", { user: { login } });
+  await enter (page, { "E-mail": email, Telephone: "222" });
+  await press (page, "Save my details");
+  await see (page, "Use your new details here too?");
+  await page.goto ((await mailTo (email, "Confirm")).links[0]);
+  await enter (page, { Password: password });
+  await press (page, "Confirm my address");
+  await see (page, "address of your business");
+  await checkPage (page, "accounts-new-details");
+  await press (page, "Use the new details");
+  await see (page, "Your details are saved.");
+  const stored = await Promise.all (made.map (async ({ id }) => (await api ("GET", `/v1/reservations/${id}`)).contact));
+  assert.deepEqual (stored, [{ name: "Ann", email, telephone: "222" }, friend]);
+  assert.equal ((await api ("GET", `/v1/providers/${inn.id}`)).email, email);
+}));
+
+/** From the login page. Returns the tab that the mail opens. */
+async function registerInNewTab (page, mailTo) {
+  const email = newAddress ();
+  await follow (page, "Create an account");
+  await enter (page, { "E-mail": email });
+  await press (page, "Send me a link");
+  await see (page, "To continue, open the link");
+  const [link] = (await mailTo (email, "Create your account")).links, tab = await page.context ().newPage ();
+  assert.doesNotMatch (decodeURIComponent (link), /key=/);
+  await tab.goto (link);
+  await finishRegistering (tab, "Ann Daly");
+  return tab;
+}
+
+task ("N12: a guest corrects a booking's contact, and registers to keep the booking", () => withMail (async mailTo => {
+  const { room } = await hotel (), email = newAddress ();
+  const { id } = await api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann", email: newAddress () } }, guestKey ());
+  const page = await visit (`/bookings/${id}#key=${(await ask ("reserve.GuestKey", { reservation: id })).token}`);
+  await press (page, "Edit contact details");
+  await enter (page, { "E-mail": email, Telephone: "01632 960003" });
+  await checkPage (page, "accounts-edit-contact");
+  await press (page, "Save");
+  await press (page, "Change the address");
+  await see (page, "Open the link in your confirmation");
+  const next = await visit ((await mailTo (email, "")).links.find (link => link.includes (id)));
+  await see (next, "01632 960003");
+  await follow (next, "Add to my account");
+  await see (await registerInNewTab (next, mailTo), "Remove from my account");
+}));
+
+task ("N12: a checkout survives logging in and registering, but not leaving or logging out", () => withMail (async mailTo => {
+  const inn = await business ("hotel", "Gull House"), user = await account ();
+  await offer (inn, "Double");
+  const typed = page => Promise.all (["Telephone", "Requests (optional)"].map (label => page.getByLabel (label).inputValue ()));
+  const start = async () => {
+    const page = await checkOut (inn, "Double");
+    await enter (page, { "Requests (optional)": "A cot" });
+    await follow (page, "Log in if you have one");
+    await see (page, "New here?");
+    return page;
+  };
+  const page = await start ();
+  await logIn (page, user.login);
+  assert.deepEqual (await typed (page), ["01632 960002", "A cot"]);
+  const tab = await registerInNewTab (await start (), mailTo);
+  assert.deepEqual (await typed (tab), ["01632 960002", "A cot"]);
+  const kept = one => one.evaluate (() => JSON.stringify ([sessionStorage, localStorage]).includes ("A cot"));
+  await tab.setViewportSize ({ width: 1280, height: 800 });
+  await press (tab, "Log out");
+  await tab.waitForURL ("/");
+  for (const one of tab.context ().pages ()) await until (async () => !await kept (one).catch (() => true), "every tab forgets the visitor");
+  const left = await start ();
+  await left.locator ("header a[href='/']").first ().click ();
+  await left.getByRole ("search").waitFor ();
+  assert.equal (await kept (left), false);
+}));
 
 task ("N5: on a new installation, an application is approved with one click", async () => {
   const name = unique ("Copper Pot "), page = await visit ("/", { viewport: phone });

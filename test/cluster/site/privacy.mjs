@@ -226,7 +226,7 @@ task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", ()
   await checkPage (page, "privacy-housekeeper");
 
   const tab = await visit ((await mailTo ("Waiter@example.com", "Join the team")).links[0], { user: waiter });
-  await press (tab, "Accept the invitation");
+  await press (tab, `Accept as ${waiter.login} instead`);
   await see (tab, "Ann Daly");
   assert.equal (await tab.getByRole ("link", { name: "Reports", includeHidden: true }).count (), 0);
 

@@ -13,6 +13,7 @@ import { Loaded, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { CloseAccount } from "./close";
+import { changeOf, ContactChangeOffer, useContactChange, type ContactChange } from "./contact-change";
 import { checkPassword, claimAliases, logInAgain, NewPasswordField, useOtp } from "./credentials";
 import { confirmAddress, EmailStatus } from "./email-status";
 import { Factor } from "./factor";
@@ -23,7 +24,9 @@ const ADDRESSES_MAX = 8;
 
 function Profile({
   stored: { login, profile, confirmed_email, login_email = confirmed_email },
+  onChange,
 }: {
+  onChange: (change: ContactChange) => void;
   stored: Schemas["GetProfileReply"];
 }) {
   const { draft, bind } = useDraft({
@@ -43,6 +46,12 @@ function Profile({
       { profile: { ...draft, name: draft.name || undefined, addresses }, show_name: aliases || undefined },
     );
     forgetName(login);
+    // A confirmed address is replaced only when the new one is confirmed too.
+    const awaitsLink = mail && login_email && draft.email !== login_email;
+    onChange({
+      ...changeOf("telephone", profile.telephone, draft.telephone),
+      ...(awaitsLink ? {} : changeOf("email", profile.email, draft.email)),
+    });
     toast(t("Your details are saved."));
     if (mail && isNewAddress && draft.email && draft.email !== login_email) await confirmAddress(login, draft.email);
   };
@@ -142,13 +151,17 @@ export default function Account() {
   const query = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]);
   const claims = useQuery(() => claimAliases(session.user ?? ""), [login]).data;
   const mail = useLoginOptions().data?.mail ?? false;
+  const [change, setChange] = useContactChange();
   const stored = query.data;
   const issuer = claims?.by_identity === false ? undefined : stored?.identity?.issuer;
   return (
     <Page title={t("Account")} subtitle={stored?.profile.name} class="narrow">
       <AccountTabs />
       {stored && <EmailStatus stored={stored} mail={mail} logsIn={claims?.by_email} />}
-      <Loaded query={query}>{loaded => <Profile stored={loaded} />}</Loaded>
+      <ContactChangeOffer change={change} onDone={() => setChange({})} />
+      <Loaded query={query}>
+        {loaded => <Profile stored={loaded} onChange={more => setChange({ ...change, ...more })} />}
+      </Loaded>
       {stored?.no_password && <FirstPassword />}
       {stored && !stored.no_password && (
         <>

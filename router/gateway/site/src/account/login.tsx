@@ -7,6 +7,7 @@ import { Form } from "@/ui/action";
 import { useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
 import { claimAliases, LoginField, PasswordField, useBack, useOtp } from "./credentials";
+import { takeHandover } from "./handover";
 import { IdentityLogin } from "./identity";
 import { invitedAddress, Purpose } from "./purpose";
 
@@ -20,6 +21,7 @@ export default function Login() {
   const logIn = async () => {
     const { user } = await write("post", "/v1/session", {}, { ...draft, otp }).catch(watch);
     if (user) void claimAliases(user);
+    takeHandover(draft.login);
     await session.reload();
   };
   return (

@@ -1,5 +1,5 @@
 // Why somebody is asked to log in or register, and what the mail's link that brought them says.
-import { t } from "@/lib/i18n";
+import { sentences, t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
 
 export const partsOf = (fragment: string) =>
@@ -15,7 +15,13 @@ export const provenBy = ([email, proof]: (string | undefined)[]) => (email && pr
 
 function purposeOf(back: string) {
   if (back === "/account/confirm") return t("Log in to confirm your e-mail address.");
-  if (back === "/account/join") return t("You are invited. To accept, log in or create an account.");
+  if (back === "/account/join") {
+    const email = invitedAddress(back);
+    return sentences(
+      email !== "" && t("This invitation was sent to {email}.", { email }),
+      t("Log in or create an account to accept the invitation, unless it has expired or been withdrawn."),
+    );
+  }
   if (back.startsWith("/messages/new")) return t("To send a message and read the answer, log in or create an account.");
   if (/^\/(bookings$|orders\/)/.test(back))
     return t(
@@ -26,5 +32,5 @@ function purposeOf(back: string) {
 
 export function Purpose({ back }: { back: string }) {
   const text = purposeOf(back);
-  return text ? <p class="notice info">{text}</p> : null;
+  return text ? <p class="notice info user-text">{text}</p> : null;
 }

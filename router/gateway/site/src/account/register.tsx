@@ -12,14 +12,14 @@ import { Loaded, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { checkPassword, explainBadLink, LoginField, NewPasswordField, useBack } from "./credentials";
+import { leaveHandover, takeHandover } from "./handover";
 import { IdentityLogin } from "./identity";
 import { invitedAddress, linkParts, partsOf, provenBy, Purpose } from "./purpose";
 
 const BACK_LENGTH_MAX = 400;
 
-/** Whether the page depends on a basket or a key that only this tab has, so that the mail cannot lead to it. */
-const needsThisTab = (back: string) =>
-  /^\/(account|bookings|orders)\/|\/(book|checkout)(\?|$)/.test(back) || back.length > BACK_LENGTH_MAX;
+/** Whether the page depends on a secret of another link, so that the mail cannot lead to it. */
+const needsThisTab = (back: string) => /^\/account\/|#/.test(back) || back.length > BACK_LENGTH_MAX;
 
 type Address = Schemas["ProvenEmail"];
 
@@ -58,6 +58,7 @@ function AskForLink() {
       {},
       { email, language: language(), back: needsThisTab(back) ? undefined : back },
     );
+    leaveHandover(email, back);
     if (sentTo === email) toast(t("A link is on its way to {email}.", { email }));
     setSentTo(email);
   };
@@ -110,6 +111,7 @@ function RegisterForm({ address, onAskAgain }: { address?: Address; onAskAgain?:
     const login = registered.current;
     await write("post", "/v1/session", {}, { login, password });
     await write("put", "/v1/users/{login}/profile", { login }, { profile: { name, email, language: language() } });
+    if (address) takeHandover(address.email);
     await session.reload();
   };
   const askAgain = isExpired && (

@@ -1,12 +1,12 @@
 // The frame of every page: the session, the language, the header and the footer.
-import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { apiEvents, read, write } from "@/api/client";
 import { SessionContext } from "@/api/session";
 import type { Provider, Session } from "@/api/types";
 import { isEnglishPage, isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
 import { mayLeave } from "@/lib/leave";
-import { preferences } from "@/lib/storage";
+import { preferences, resumeVisit } from "@/lib/storage";
 import { ConfirmHost } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
 import { ToastHost } from "@/ui/toast";
@@ -51,6 +51,7 @@ export function App({ firstSession }: { firstSession: Session }) {
   const [chosen, setChosen] = useState(0);
   const [brand, setBrand] = useState<Provider | undefined>(undefined);
   const main = useNewPageFocus(path);
+  useLayoutEffect(resumeVisit, [path]);
   const reload = async () => setSession(await read("/v1/session", {}));
   useEffect(() => {
     // After a revocation, a restore or a new cluster secret, the cookie still looks valid to the gateway.

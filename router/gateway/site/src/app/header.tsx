@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLocation } from "preact-iso/router";
+import { dropHandover } from "@/account/handover";
 import { read, readAll, write } from "@/api/client";
 import { accountKeys } from "@/api/guest-key";
 import { countLogout } from "@/api/login-change";
@@ -14,13 +15,15 @@ import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
 import { useFoldedMenu } from "./folded-menu";
 
-export async function logOut() {
+/** `leave` loads a new page, which keeps nothing of the user in memory. */
+export async function logOut(leave = () => location.assign("/")) {
   if (!(await mayLeave())) return;
   await write("delete", "/v1/session", {});
   storage.clear();
   accountKeys.clear();
   countLogout();
-  location.assign("/"); // a new page keeps nothing of the user in memory
+  dropHandover();
+  leave();
 }
 
 const asUser = { guestKey: "" };

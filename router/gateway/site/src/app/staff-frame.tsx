@@ -1,5 +1,6 @@
 // The staff pages of one business: its navigation, and the event feed that keeps them current.
 import { useLocation } from "preact-iso/router";
+import { AskOwner } from "@/account/ask-owner";
 import { isRefusal } from "@/api/client";
 import { Live } from "@/api/live";
 import { ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
@@ -74,7 +75,9 @@ export default function StaffFrame({ name }: PageProps<"name">) {
           <Workplace provider={provider} role={role} />
         ) : (
           <Page title={t("You do not work for {name}", { name: provider.name })} class="narrow">
-            <p>{t("Ask its owner to add your login, {login}, to the staff.", { login: session.login })}</p>
+            <p>
+              <AskOwner />
+            </p>
           </Page>
         )
       }

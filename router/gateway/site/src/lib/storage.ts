@@ -18,6 +18,13 @@ function guarded(area: () => Storage) {
         fallback.set(name, value);
       }
     },
+    names(): string[] {
+      try {
+        return Object.keys(area());
+      } catch {
+        return [];
+      }
+    },
     clear() {
       fallback.clear();
       try {
@@ -42,7 +49,7 @@ function visitorValues(): Partial<Record<string, string>> {
 
 /**
  * What a guest types about themselves. The device may be shared, so it ends when they book, leave the business's
- * pages, open the site anew, or type nothing for ten minutes.
+ * pages other than to log in, open the site anew, or type nothing for ten minutes.
  */
 export const visitor = {
   get: (name: string) => visitorValues()[name],
@@ -52,8 +59,25 @@ export const visitor = {
 
 export const forgetVisitor = () => storage.set("visitor", "{}");
 
+const isLoginPage = () => /^\/(login|register|reset)(\/|$)/.test(location.pathname);
+
+/** For a guest who leaves a business's pages. What they typed waits for them if they only go to log in. */
+export function pauseVisit() {
+  const back = isLoginPage() && new URLSearchParams(location.search).get("back")?.split("?")[0];
+  if (back) visitor.set("back", back);
+  else forgetVisitor();
+}
+
+/** For each new page. A paused visit goes on only on the page where it was paused. */
+export function resumeVisit() {
+  const back = visitor.get("back");
+  if (!back || isLoginPage()) return;
+  if (back === location.pathname) visitor.set("back", "");
+  else forgetVisitor();
+}
+
 const [pageLoad] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-if (pageLoad?.type !== "reload") forgetVisitor();
+if (pageLoad?.type !== "reload" && location.pathname !== "/login/return") forgetVisitor();
 
 /** State that survives reload, login and Back, such as a basket. `name` must not change while it is mounted. */
 export function useStored<T>(name: string, initial: T, area: typeof visitor = storage): [T, (value: T) => void] {

@@ -14,7 +14,8 @@ import {
   type Expanded,
   type Item,
 } from "../shared/items";
-import { StageBadge } from "./stage";
+import { EditContact } from "./edit-contact";
+import { StageBadge, stageOf } from "./stage";
 
 function Place({ provider }: { provider: Provider }) {
   return (
@@ -91,6 +92,8 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
             <p class="muted user-text">{dotted(contact.email, contact.telephone)}</p>
           </div>
         )}
+        {(booking.state === "confirmed" || booking.state === "held" || stageOf(booking) === "waiting") &&
+          !booking.replaces && <EditContact booking={booking} />}
         {contact?.venue && (
           <p class="user-text">
             {t("Venue")}: {contact.venue}

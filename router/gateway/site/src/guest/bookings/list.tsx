@@ -16,7 +16,7 @@ import "./bookings.css";
 import { OrderBadge, StageBadge, stageOf, type Stage } from "./stage";
 import { BookingTabs } from "./tabs";
 
-type Row = Reservation & { expanded?: Expanded };
+type Row = Reservation & { expanded?: Expanded; guestKey?: string };
 
 const OPEN_STAGES: Stage[] = ["held", "requested", "waiting", "checked_in", "confirmed"];
 
@@ -27,7 +27,10 @@ const listParams = (): Params<"get", "/v1/reservations"> => ({ expand: ["offer",
 
 const savedRows = (user?: string): Promise<Row[]> =>
   readSaved(user, false, (id, guestKey) =>
-    read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }, { guestKey }),
+    read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }, { guestKey }).then(row => ({
+      ...row,
+      guestKey,
+    })),
   );
 
 /** Many businesses never check anybody in, so a confirmed booking also becomes a past one by its date. */
@@ -74,17 +77,19 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
   />
 );
 
+export async function readUpcoming(user?: string) {
+  const lists = await Promise.all([
+    savedRows(user),
+    ...OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)),
+  ]);
+  const start = (row: Row) => row.items[0]?.from ?? "";
+  const rows = new Map(lists.flat().map(row => [row.id, row]));
+  return [...rows.values()].filter(isUpcoming).sort((a, b) => start(a).localeCompare(start(b)));
+}
+
 function Upcoming() {
   const { user } = useSession();
-  const query = useQuery(async () => {
-    const lists = await Promise.all([
-      savedRows(user),
-      ...OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)),
-    ]);
-    const start = (row: Row) => row.items[0]?.from ?? "";
-    const rows = new Map(lists.flat().map(row => [row.id, row]));
-    return [...rows.values()].filter(isUpcoming).sort((a, b) => start(a).localeCompare(start(b)));
-  }, []);
+  const query = useQuery(() => readUpcoming(user), []);
   return (
     <Loaded query={query}>
       {rows =>

@@ -8,7 +8,7 @@ import { useQuery } from "@/api/query";
 import { readRole } from "@/api/role";
 import { SessionContext, useSession } from "@/api/session";
 import { t } from "@/lib/i18n";
-import { forgetVisitor, useStored } from "@/lib/storage";
+import { forgetVisitor, pauseVisit, useStored } from "@/lib/storage";
 import { Loading } from "@/ui/page";
 
 interface Props {
@@ -52,6 +52,6 @@ function LoggedIn({ children }: Props) {
 
 export function Visit({ children }: Props) {
   const { login } = useSession();
-  useLayoutEffect(() => forgetVisitor, [login]);
+  useLayoutEffect(() => (login ? forgetVisitor : pauseVisit), [login]);
   return login ? <LoggedIn key={login}>{children}</LoggedIn> : <>{children}</>;
 }

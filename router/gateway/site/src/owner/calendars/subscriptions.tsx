@@ -1,5 +1,6 @@
 // Links with which staff see the bookings in a calendar program.
 import { write } from "@/api/client";
+import { useNames } from "@/api/names";
 import { useProvider } from "@/api/provider";
 import { useSession } from "@/api/session";
 import { t } from "@/lib/i18n";
@@ -8,7 +9,9 @@ import { confirm } from "@/ui/dialog";
 import { type Calendar, ExportAddress, newKey } from "./address";
 
 function Subscription({ calendar }: { calendar: Calendar }) {
-  const { id, name } = calendar;
+  const { id } = calendar;
+  const nameOf = useNames();
+  const name = /\.\d{6}$/.test(calendar.name) ? nameOf(calendar.name) : calendar.name; // a generated login
   async function remove() {
     const text = t("Calendar programs that use this link get no more bookings.");
     if (

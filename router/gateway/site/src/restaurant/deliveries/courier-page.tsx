@@ -1,5 +1,6 @@
 // /courier: where a courier chooses a restaurant. One that has no members yet lets every courier work for it, and no
 // list says which those are, so the others can be tried by name.
+import { AskOwner } from "@/account/ask-owner";
 import { read, readAll } from "@/api/client";
 import { staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -60,7 +61,7 @@ export default function CourierPage() {
         {providers =>
           providers.length === 0 ? (
             <Empty>
-              {t("Ask a restaurant's owner to add your login, {login}, as a courier.", { login: session.login })}
+              <AskOwner asCourier />
             </Empty>
           ) : (
             providers.map(provider => (
