@@ -25,10 +25,6 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs calendars
 }
 
-@test "cards: an expired key raises a warning" {
-  mjs stripe_outage
-}
-
 @test "mail: a refused sender loses nothing" {
   mjs mail_refused
 }

@@ -331,7 +331,7 @@ task ("N3: an order's link puts it into an account", async () => {
   await see (laptop, "Add to my account");
 });
 
-task ("N12: an invitation for somebody else leads to their account", () => withMail (async mailTo => {
+task ("N3: an invitation for somebody else leads to their account", () => withMail (async mailTo => {
   const own = newAddress (), email = newAddress (), user = { login: await withLoginAddress (own) }, { id } = await hotel ();
   await api ("POST", `/v1/providers/${id}/invitations`, { email, role: "staff" });
   const page = await visit (`/staff/${id}`, { user });
@@ -347,7 +347,7 @@ task ("N12: an invitation for somebody else leads to their account", () => withM
   await see (page, "This invitation was withdrawn");
 }));
 
-task ("N12: new contact details reach the bookings and the business that had the old ones", () => withMail (async mailTo => {
+task ("N3: new contact details reach the bookings and the business that had the old ones", () => withMail (async mailTo => {
   const old = newAddress (), email = newAddress (), login = await withLoginAddress (old), { room } = await hotel ();
   const { user: owner, access_token: token } = await post ("/v1/login", { login, password });
   const inn = await hotel ({ owner, email: old }), contact = { name: "Ann", email: old, telephone: "111" };
@@ -384,7 +384,7 @@ async function registerInNewTab (page, mailTo) {
   return tab;
 }
 
-task ("N12: a guest corrects a booking's contact, and registers to keep the booking", () => withMail (async mailTo => {
+task ("N3: a guest corrects a booking's contact, and registers to keep the booking", () => withMail (async mailTo => {
   const { room } = await hotel (), email = newAddress ();
   const { id } = await api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann", email: newAddress () } }, guestKey ());
   const page = await visit (`/bookings/${id}#key=${(await ask ("reserve.GuestKey", { reservation: id })).token}`);
@@ -400,7 +400,7 @@ task ("N12: a guest corrects a booking's contact, and registers to keep the book
   await see (await registerInNewTab (next, mailTo), "Remove from my account");
 }));
 
-task ("N12: a checkout survives logging in and registering, but not leaving or logging out", () => withMail (async mailTo => {
+task ("N3: a checkout survives logging in and registering, but not leaving or logging out", () => withMail (async mailTo => {
   const inn = await business ("hotel", "Gull House"), user = await account ();
   await offer (inn, "Double");
   const typed = page => Promise.all (["Telephone", "Requests (optional)"].map (label => page.getByLabel (label).inputValue ()));
