@@ -352,6 +352,7 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await invoice.close ();
 
   await button (page, "Void Minibar").click ();
+  await page.getByRole ("dialog").getByText ("Already invoiced: invoice 1").waitFor ();
   await button (page, "Void £9.00").click ();
   await link (page, "Print credit note 2").waitFor ();
   // Both payments had paid for it, and the goodwill has returned 0.48 already.

@@ -12,6 +12,7 @@ import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Table } from "@/ui/page";
+import { useInvoiceWarning } from "../money/invoices";
 import { percent } from "../money/methods";
 import { lengthText, momentText, type Booking, type Period } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
@@ -111,11 +112,12 @@ export function Charges({ booking }: { booking: Booking }) {
   const [open, setOpen] = useState<"post" | "waive" | undefined>(undefined);
   const { id, currency, state, offers, fee_minor: fees = 0 } = booking;
   const lines = (booking.lines ?? []).filter(line => offers[line.offer]?.provider === provider.id);
+  const invoiceWarning = useInvoiceWarning(id);
   const voidCharge = async ({ number = 0, name, amount_minor }: Line) => {
     const text = t("The line stays visible. Anything that the guest has then paid too much is refunded.");
     const question = {
       title: t("Void {name}?", { name }),
-      text,
+      text: `${text} ${invoiceWarning}`,
       button: t("Void {amount}", { amount: money(amount_minor, currency) }),
       danger: true,
     };

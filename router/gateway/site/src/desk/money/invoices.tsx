@@ -21,22 +21,23 @@ function useInvoices(about: string) {
   return useQuery(load, [about]);
 }
 
+export function useInvoiceWarning(about: string) {
+  const valid = useInvoices(about).data?.filter(({ kind, credited_by }) => kind === "invoice" && !credited_by) ?? [];
+  if (valid.length === 0) return "";
+  return t(
+    "Already invoiced: {invoices}. If this changes anything on an invoice, a credit note reverses it. Issue a new invoice afterwards.",
+    {
+      invoices: valid
+        .map(one => t("invoice {number} to {name}", { number: invoiceLabel(one), name: one.buyer_name }))
+        .join(", "),
+    },
+  );
+}
+
 /** For a form that changes what was sold. */
 export function InvoiceWarning({ about }: { about: string }) {
-  const valid = useInvoices(about).data?.filter(({ kind, credited_by }) => kind === "invoice" && !credited_by) ?? [];
-  if (valid.length === 0) return null;
-  return (
-    <p class="notice warning user-text">
-      {t(
-        "Already invoiced: {invoices}. If this changes anything on an invoice, a credit note reverses it. Issue a new invoice afterwards.",
-        {
-          invoices: valid
-            .map(one => t("invoice {number} to {name}", { number: invoiceLabel(one), name: one.buyer_name }))
-            .join(", "),
-        },
-      )}
-    </p>
-  );
+  const warning = useInvoiceWarning(about);
+  return warning ? <p class="notice warning user-text">{warning}</p> : null;
 }
 
 /** The newest reversed invoice, unless one has been issued since. Its replacement is most likely for the same buyer. */
