@@ -125,14 +125,16 @@ static uint64_t can_carry (const struct account_line *line)
     return amount_min (line->carried_minor, amount_less (account_price (line), own_allowance (line)));
 }
 
-/* Of the allowances that are left on the lines that were unsold already, what the fees that stay do not carry. */
+/* Of the allowances on the lines that were unsold already, what no fee carries. */
 static uint64_t uncarried (const struct account_state *account, const struct account_match *match)
 {
     uint64_t carried = 0, needed = 0;
     for (size_t i = 0; i < account->lines_count; i++)
         carried += can_carry (account->lines[i]);
-    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++)
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
+        carried += origin->line->carried_minor;
         needed += origin->line->sold ? origin->fee_minor : own_allowance (origin->line);
+    }
     return amount_less (needed, carried);
 }
 
@@ -167,6 +169,7 @@ static uint64_t pass_to_item (
 /* What a fee carries stays there as long as the fee does. The rest returns, beginning with what was given up last. */
 static void pass_to_sold (struct account_state *account, const struct account_match *match)
 {
+    const uint64_t restored = uncarried (account, match); /* by an undo */
     for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
         struct account_line *old = origin->line;
         pass_to_heirs (account, origin);
@@ -175,7 +178,7 @@ static void pass_to_sold (struct account_state *account, const struct account_ma
             lapse (old, origin->fee_minor);
         }
     }
-    uint64_t returning = uncarried (account, match);
+    uint64_t returning = amount_max (restored, uncarried (account, match));
     for (size_t i = match->count; i-- > 0;)
         if (!match->origins[i].line->sold)
             returning = pass_to_item (account, match, match->origins[i].line, returning);
