@@ -86,7 +86,8 @@ static size_t word_letters (struct bytes word)
     return 5 * vowels >= letters && (capitals == 0 || small == 0) && letters <= WORD_LETTERS_MAX ? letters : 0;
 }
 
-/* zxcvbn knows only English, and rates a word of another language like random letters. */
+/* zxcvbn knows only English, and rates a word of another language like random letters. This guess also takes some
+ * random letters for a word, so only auth.CheckPassword makes it: a person can choose again, and a program cannot. */
 static bool is_decorated_word (struct bytes password)
 {
     const char *text = (const char *) password.data;
@@ -121,7 +122,8 @@ static const char *fold (struct bytes text, char *out, size_t size)
 
 static bool begins_strongly (struct bytes login, const char *folded)
 {
-    static const char *const common[] = {"maitred", "passwort", "mot de passe", "contraseña", "パスワード"};
+    static const char *const common[] = {"maitred", "passwort", "willkommen", "mot de passe", "motdepasse", "bienvenue",
+        "contraseña", "bienvenido", "パスワード"};
     enum { COMMON = sizeof common / sizeof *common };
     char name[LOGIN_LEN_MAX + 1], start[RATED_BYTES_MAX + 1], text[RATED_BYTES_MAX + 1];
     char words[COMMON][RATED_BYTES_MAX + 1];
@@ -136,7 +138,7 @@ static bool is_strong (struct bytes login, struct bytes password)
 {
     char folded[FOLDED_SIZE] = "";
     const char *later_words = strchr (fold (password, folded, sizeof folded) + RATED_BYTES_MAX, ' ');
-    return is_long (password, STRONG_CHARACTERS_MIN) && !is_decorated_word (password) &&
+    return is_long (password, STRONG_CHARACTERS_MIN) &&
            (begins_strongly (login, folded) || (later_words != NULL && begins_strongly (login, later_words + 1)));
 }
 
@@ -183,7 +185,8 @@ bool new_credentials_fine (
         *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
             .reason = "BAD_LOGIN",
             .message = "the login has a character that nobody sees, so that it looks like another one; leave it out"};
-    else if ((checks || core->config.strong_passwords) && !is_strong (login, password))
+    else if (((checks || core->config.strong_passwords) && !is_strong (login, password)) ||
+             (checks && is_decorated_word (password)))
         *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
             .reason = "BAD_PASSWORD",
             .message = "this password has fewer than 10 characters or is easy to guess; use several unrelated words"};

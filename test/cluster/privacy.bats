@@ -33,10 +33,11 @@ is_gone() { ! is_in "$CLUSTER"/data-*; }
 }
 
 @test "strong_passwords refuses short and common new passwords" {
-  for weak in 'x7#kQ9!z' password123 qwertyuiop harbourmaster1; do
+  for weak in 'x7#kQ9!z' password123 qwertyuiop harbourmaster1 motdepasse1 Willkommen1; do
     run maitre auth register harbourmaster --password-stdin --json <<<"$weak"
     matches '*BAD_PASSWORD*' "$output"
   done
+  maitre auth register generated --password-stdin <<<'qzuvhxeakwoj'
   maitre auth register harbourmaster --password-stdin <<<'walnut ferry lantern'
   run maitre auth change-password harbourmaster --password-stdin --json <<<$'walnut ferry lantern\npassword123'
   matches '*BAD_PASSWORD*' "$output"
