@@ -13,7 +13,6 @@
 
 #include "router/worker/calendar_rule.h"
 #include "schemas/formats/date.h"
-#include "schemas/formats/task_error.h"
 #include "schemas/runtime/checksum.h"
 
 #define LINE_SIZE 16384   /* of an unfolded line; the rest of a longer one is not read */
@@ -458,6 +457,7 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
 {
     size_t mark_len = len >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     feed->count = feed->skipped = 0;
+    feed->complete_until = 0;
     feed->error[0] = '\0';
     struct reading reading = {
         .feed = feed, .first_day = first_day, .steps_left = CALENDAR_RULE_STEPS_MAX, .cut_day = INT64_MAX};
@@ -467,9 +467,12 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
         reading.singles_count = feed->count;
         problem = read_outline (&reading, text + mark_len, text + len);
     }
-    if (feed->error[0] == '\0' && reading.cut_day != INT64_MAX)
-        strftime (feed->error, sizeof feed->error, TASK_ERROR_FEED_CUT "%F on; only earlier nights are freed",
+    if (problem == NULL && feed->error[0] == '\0' && reading.cut_day != INT64_MAX) {
+        feed->complete_until = reading.cut_day > 0 ? (uint32_t) reading.cut_day - 1 : 0;
+        strftime (feed->error, sizeof feed->error,
+            "repetitions beyond the limit of 400 events are left out from %F on; only earlier nights are freed",
             gmtime_r (&(time_t){reading.cut_day * DAY_S}, &(struct tm){0}));
+    }
     if (problem == NULL)
         return;
     feed->count = feed->skipped = 0;

@@ -17,8 +17,9 @@
 
 struct calendar_feed {
     size_t count;
-    uint64_t skipped; /* events that are past or cancelled */
-    char error[200];  /* the first problem; empty: none */
+    uint64_t skipped;        /* events that are past or cancelled */
+    char error[200];         /* the first problem; empty: none */
+    uint32_t complete_until; /* if only the farthest repetitions are left out, a day before them in any zone; else 0 */
     struct maitred_portal_event events[CALENDAR_FEED_EVENTS_MAX];
     struct calendar_feed_texts {
         char uid[201], summary[61], description[201];

@@ -97,6 +97,8 @@ static enum task_end report (struct run *run, const struct maitred_calendar *cal
         .has_skipped = true,
         .skipped = feed->skipped,
         .error = feed->error[0] != '\0' ? feed->error : NULL,
+        .complete_until = feed->complete_until,
+        .has_complete_until = feed->complete_until > 0,
         .has_notify = true,
         .notify = run->worker->options.mail != NULL};
     do {
@@ -125,6 +127,7 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
          version >= 3 && end == TASK_AGAIN && strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0;
          version--) {
         /* Older cluster versions lack these fields, and the feed's other stays must not wait for the upgrade. */
+        fetch->feed.complete_until = 0;
         for (size_t i = 0; i < fetch->feed.count; i++) {
             struct maitred_portal_event *event = &fetch->feed.events[i];
             event->has_end_minute = false;
@@ -137,7 +140,7 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
     if (end == TASK_AGAIN && !maitre_error (run->client)->retryable) {
         /* Without an error of its own, the calendar would seem to be in order. */
         snprintf (fetch->feed.error, sizeof fetch->feed.error, "the calendar could not be stored: %.160s", run->error);
-        fetch->feed.count = 0;
+        fetch->feed.count = fetch->feed.complete_until = 0;
         (void) report (run, calendar, &fetch->feed);
     }
     free (fetch);

@@ -82,6 +82,7 @@ static void draw_feed (
     uint64_t today = world->now_ms / CALLS_DAY_MS;
     size_t known = import != NULL ? import->stays_count : 0, count = known + calls_below (world, 4);
     request->has_error = request->has_error && calls_chance (world, 20);
+    request->complete_until = today + calls_below (world, 9);
     bool closed = calls_chance (world, 40);
     request->has_events = true;
     request->events = calls_zero (&world->step_arena, EVENTS_MAX * sizeof *request->events);
@@ -195,7 +196,8 @@ void calls_check_calendars (struct calls_shard *shard, const struct calls_change
         calls_fail ("a feed causes a fee", &after->reservation);
     if (after->state != before->state && before->stage != RESERVE_STAGE_CONFIRMED)
         calls_fail ("a feed cancels a stay that has begun", &after->reservation);
-    bool blank = sync->events_count == 0 && sync->skipped == 0 && !calendar->accept_empty;
+    bool blank = sync->events_count == 0 && sync->skipped == 0 && !calendar->accept_empty &&
+                 !(sync->has_error && sync->has_complete_until);
     if (after->state != before->state && blank && !was_gone (shard, &sync->calendar, &after->reservation))
         calls_fail ("an empty feed or a failed fetch cancels a booking", &after->reservation);
 }

@@ -447,15 +447,40 @@ static void test_portal__frees_only_what_ends_before_the_omitted_repetitions (vo
     struct id portal = connect_portal (&cottage, NULL);
     struct portal_event events[] = {event ("a", BOOKED, 0, 1), event ("b", BOOKED, 1, 3), event ("c", BLOCKED, 3, 4),
         event ("d", BOOKED, 5, 7), event ("e", BLOCKED, 8, 9)};
-    char error[200];
-    strftime (error, sizeof error, "repetitions beyond the limit of 400 events are left out from %F on",
-        gmtime (&(time_t){(time_t) (today + 6) * 86400}));
-    const struct calendar_sync_request cut = {
-        .has_error = true, .error = bytes_text (error), .has_events = true, .events = events, .events_count = 1};
+    const struct calendar_sync_request cut = {.has_error = true,
+        .error = bytes_text ("cut"),
+        .has_complete_until = true,
+        .complete_until = today + 5,
+        .has_events = true,
+        .events = events,
+        .events_count = 1};
     assert_changes (import (&portal, events, 5), 3, 0, 0, 0);
     assert_changes (report_feed (&portal, cut), 0, 0, 1, 0);
     assert_string_equal (free_nights (&cottage), "0111100101");
     assert_true (read_calendar (&desk, &portal).has_error);
+}
+
+static void test_portal__a_cut_feed_does_not_hide_blocks_that_stay_on_sale (void **state)
+{
+    static struct portal_event events[201];
+    (void) state;
+    struct put_offer_request put = world_offer_request (w, &hotel);
+    put.has_bucket_kind = true;
+    put.bucket_kind = BUCKET_KIND_NIGHT;
+    put.first_bucket = today;
+    put.last_bucket = today + 500;
+    put.capacity = 1;
+    struct id offer = world_put_offer (w, &put), portal = connect_portal (&offer, NULL);
+    for (int i = 0; i < 201; i++)
+        events[i] = event (NULL, BLOCKED, 2 * i, 2 * i + 1);
+    report_feed (&portal, (struct calendar_sync_request){.has_error = true,
+                              .error = bytes_text ("cut"),
+                              .has_complete_until = true,
+                              .complete_until = today + 450,
+                              .has_events = true,
+                              .events = events,
+                              .events_count = 201});
+    assert_memory_equal (read_calendar (&desk, &portal).error.data, "the calendar blocks more", 24);
 }
 
 static void test_portal__takes_a_closed_season_for_a_block (void **state)
@@ -525,6 +550,7 @@ int main (void)
         TEST (test_portal__gives_no_charge_contact_or_guest_in_the_house_to_another_stay),
         TEST (test_portal__mails_once_about_an_error_that_lasts),
         TEST (test_portal__frees_only_what_ends_before_the_omitted_repetitions),
+        TEST (test_portal__a_cut_feed_does_not_hide_blocks_that_stay_on_sale),
         TEST (test_portal__takes_a_closed_season_for_a_block),
         TEST (test_portal__imports_a_long_feed_in_steps_and_pages_its_conflicts),
         TEST (test_portal__checks_settings_and_callers),

@@ -175,11 +175,13 @@ static void test_calendar_feed__keeps_single_events_and_the_nearest_repetitions 
     (void) state;
     read_text (CALENDAR (EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") STAY));
     assert_non_null (strstr (feed.error, "limit of 400 events are left out from 2047-11-16 on"));
+    assert_int_equal (feed.complete_until, MAY_1 + 198);
     assert_string_equal (feed.events[0].uid, "good");
     for (size_t i = 0; i < CALENDAR_FEED_EVENTS_MAX; i++)
         assert_in_range (feed.events[i].arrival, MAY_1, MAY_1 + 199);
     read_text (CALENDAR (EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") EVENT (TWO_NIGHTS "RDATE:junk\n")));
     assert_non_null (strstr (feed.error, "nothing is freed"));
+    assert_int_equal (feed.complete_until, 0);
 }
 
 static void test_calendar_feed__says_when_it_has_too_many_events (void **state)

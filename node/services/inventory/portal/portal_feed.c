@@ -5,8 +5,6 @@
 #include "node/services/inventory/stock/counter.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/resource.h"
-#include "schemas/formats/date.h"
-#include "schemas/formats/task_error.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/zone/zone.h"
 
@@ -90,19 +88,6 @@ static uint64_t handover_minute (const struct portal *portal)
     return use.has_day_period ? use.day_period.from_minute : SCHEDULE_DAY_MINUTES / 2;
 }
 
-/* The day before the first repetition that the worker left out, which allows for any time zone; 0 for other errors. */
-static uint64_t cut_day (const struct service_call *call, struct bytes error)
-{
-    const struct bytes start = BYTES_LITERAL (TASK_ERROR_FEED_CUT);
-    char date[] = "YYYY-MM-DD";
-    if (call->rules < RULES_5 || error.len < start.len + strlen (date) ||
-        !bytes_equal (bytes_of (error.data, start.len), start))
-        return 0;
-    memcpy (date, error.data + start.len, sizeof date - 1);
-    struct date first;
-    return date_read (date, DATE_ISO_ONLY, &first) == DATE_FINE && first.day > 0 ? (uint64_t) first.day - 1 : 0;
-}
-
 struct night_set portal_feed_keeps (
     const struct portal *portal, const struct portal_feed *feed, struct night_set nights)
 {
@@ -118,7 +103,7 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
     bool blank = request->events_count == 0 && request->skipped == 0;
     struct portal_feed feed = {.periods = service_alloc (call, PORTAL_PERIODS_MAX * sizeof *feed.periods),
         .complete = !request->has_error,
-        .frees_until = request->has_error                        ? cut_day (call, request->error)
+        .frees_until = request->has_error                        ? request->complete_until
                        : !blank || portal->calendar.accept_empty ? UINT64_MAX
                                                                  : 0,
         .first = portal->import.numbers == 0 && !portal->calendar.has_synced_ms,

@@ -57,7 +57,7 @@ static void import_feed (
         set_error (calendar, "the calendar is suddenly empty, so nothing was freed");
     if (match.overflow)
         set_error (calendar, "the calendar has too many stays, and some were left out");
-    if (!portal_blocks_follow (portal, NULL) && !reply->more && !calendar->has_error)
+    if (!portal_blocks_follow (portal, NULL) && !reply->more && (!calendar->has_error || request->has_complete_until))
         set_error (
             calendar, "the calendar blocks more than 3,660 nights or 200 periods, and the later ones stay on sale");
 }
