@@ -10,7 +10,8 @@
 
 #define TIMEOUT_MS 20000 /* to connect, for --check, and for the last mail of a worker that stops */
 #define UPLOAD_MS 120000 /* until the text is sent; giving up before that causes no duplicate */
-#define ACCEPT_S 600     /* for the reply to the final dot: RFC 5321, 4.5.3.2.6 */
+#define REFUSED_IN_A_ROW_MAX 5
+#define ACCEPT_S 600 /* for the reply to the final dot: RFC 5321, 4.5.3.2.6 */
 
 /* One conversation with the server. */
 struct session {
@@ -165,6 +166,8 @@ static void disconnect (CURL *curl)
         shutdown (connection, SHUT_RDWR);
 }
 
+static atomic_uint addresses_refused; /* since the server last accepted a mail */
+
 enum task_end mail_send (struct run *run, const char *to, const char *text)
 {
     CURL *curl = run->curl;
@@ -190,13 +193,17 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
         disconnect (curl);
     curl_easy_reset (curl); /* it points into this function's stack */
     curl_slist_free_all (recipients);
-    if (code == CURLE_OK)
+    if (code == CURLE_OK) {
+        addresses_refused = 0;
         return TASK_DONE;
+    }
     hide_address (session.reply, to);
     enum mail_refusal refusal = mail_refusal_read (session.refused, session.reply);
+    if (refusal == MAIL_REFUSAL_RECIPIENT && ++addresses_refused > REFUSED_IN_A_ROW_MAX)
+        refusal = MAIL_REFUSAL_UNCLEAR; /* a server that refuses everybody probably has another reason than it gives */
     run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
     if (refusal == MAIL_REFUSAL_RECIPIENT)
-        run_say (run, TASK_ERROR_ADDRESS_REFUSED ": %s", session.reply);
+        run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);
     else
         explain (run, &session, code);
     return refusal == MAIL_REFUSAL_RECIPIENT || refusal == MAIL_REFUSAL_MESSAGE ? TASK_DEAD : TASK_AGAIN;

@@ -504,22 +504,6 @@ static void test_services_work__only_a_wrong_address_is_abandoned_without_an_ala
     }
 }
 
-static void test_services_work__ten_refused_addresses_in_an_hour_raise_an_alarm (void **state)
-{
-    (void) state;
-    for (uint64_t i = 0; i <= 10; i++) {
-        struct services_alarm_search search = {0};
-        struct task mail = task (i + 1);
-        mail.task = id_make (w->now_ms - (i == 0 ? 7200000 : 0), id_hash (&mail.task), i);
-        mail.kind = TASK_KIND_MAIL;
-        mail.has_dead = mail.dead = mail.has_error = true;
-        mail.error = BYTES_LITERAL ("receipt: the address was refused: 550 5.1.1 No");
-        assert_int_equal (save (i, &mail, 1, NULL, 0), STATUS_OK);
-        assert_true (services_search_alarms (&w->state, w->now_ms, &(size_t){100}, &search));
-        assert_int_equal (search.found, i == 10 ? SERVICES_ALARM_MAIL : 0);
-    }
-}
-
 static void test_services_work__the_desk_lists_the_failed_mails_of_one_booking (void **state)
 {
     const struct work_failed_mails_request request = {.provider = provider, .about = task (99).task};
@@ -565,7 +549,6 @@ int main (void)
         TEST (a_hand_over_retries_the_events_that_were_missed_and_no_others),
         TEST (the_status_finds_a_link_of_an_ended_key_in_steps),
         TEST (only_a_wrong_address_is_abandoned_without_an_alarm),
-        TEST (ten_refused_addresses_in_an_hour_raise_an_alarm),
         TEST (the_desk_lists_the_failed_mails_of_one_booking),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -35,3 +35,20 @@ test ("a refused mail raises an alarm, shows at the desk, blocks no other, and g
   assert.deepEqual (await failed (typo), []);
   await running.end ();
 });
+
+test ("a server that calls every address unknown raises an alarm, however the mails are spread", async () => {
+  let repaired = false, accepted = 0;
+  const { url } = await mailServer ({ accept: async () => repaired ? (accepted++, "250 kept") : "550 5.1.1 User unknown" });
+  const running = await worker ("--mail", url, "--mail-from", "town@example.com", "--lease", "10000");
+  for (let i = 0; i < 8; i++) {
+    const id = await provider ({ address: "1 Quay" }), offer = beside (id), reservation = beside (id);
+    await ask ("catalog.PutOffer", { offer, provider: id, kind: "room", name: "Double", price_minor: 9000, currency: "GBP",
+      bucket_kind: "night", first_bucket: 40000, last_bucket: 40100, capacity: 9 });
+    await until (async () => (await ask ("work.Open", { about: id })).cursor, "a worker that reads the feed");
+    await ask ("reserve.Create", { reservation, mode: "book", items: [{ offer, first: 40001 }], contact: { email: `g${i}@example.com` } });
+  }
+  await until (async () => (await ask ("cluster.Status", {})).problems.some (one => one.kind === "mail_failing"), "the alarm");
+  repaired = true;
+  await until (() => accepted === 3, "the mails after the first five");
+  await running.end ();
+});

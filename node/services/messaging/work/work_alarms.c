@@ -8,9 +8,6 @@
 
 #define FAILING_ATTEMPTS 3
 #define CALENDAR_FAILING_MS 3600000
-#define BURST_MAILS 10
-#define BURST_MS 3600000
-#define BURST_ROWS_MAX 100
 #define MAIL_RESET 'P' /* of router/worker/mail/mail.h */
 
 static const enum table tables[] = {TABLE_TASK, TABLE_TASK_DEAD, TABLE_CALENDAR, TABLE_PAYMENT_STEP};
@@ -93,39 +90,6 @@ static struct key prefix_of (enum table table)
     return key;
 }
 
-struct burst {
-    uint64_t times_ms[BURST_ROWS_MAX]; /* of the refused mails, the newest first */
-    size_t count, rows;
-    bool found;
-};
-
-static bool burst_visit (void *argument, struct bytes key, struct bytes value)
-{
-    struct burst *burst = argument;
-    struct task task;
-    (void) key;
-    if (codec_decode (&task_type, value, CODEC_LENIENT, NULL, &task, NULL) == STATUS_OK &&
-        task.kind == TASK_KIND_MAIL && !is_reset (&task) &&
-        has_cause (&task, BYTES_LITERAL (TASK_ERROR_ADDRESS_REFUSED))) {
-        uint64_t time_ms = id_time_ms (&task.task);
-        burst->times_ms[burst->count++] = time_ms;
-        burst->found = burst->count >= BURST_MAILS && burst->times_ms[burst->count - BURST_MAILS] <= time_ms + BURST_MS;
-    }
-    return ++burst->rows < BURST_ROWS_MAX && !burst->found;
-}
-
-/* A server that refuses many addresses in a short time probably has another reason than it gives. */
-static void search_burst (struct state *state, struct walk *walk)
-{
-    struct burst burst = {0};
-    struct key from = key_table (TABLE_TASK_DEAD), to = from;
-    key_after_prefix (&to);
-    state_scan (state, key_of (&from), key_of (&to), true, burst_visit, &burst);
-    walk->rows_left -= burst.rows < walk->rows_left ? burst.rows : walk->rows_left;
-    if (burst.found)
-        walk->search->found |= SERVICES_ALARM_MAIL;
-}
-
 bool services_search_alarms (
     struct state *state, uint64_t now_ms, size_t *rows_left, struct services_alarm_search *search)
 {
@@ -141,8 +105,6 @@ bool services_search_alarms (
             break;
         search->next = (struct id){0};
     }
-    if (!walk.paused)
-        search_burst (state, &walk);
     *rows_left = walk.rows_left;
     return !walk.paused;
 }
