@@ -43,6 +43,8 @@ enum task_end payment_retry (struct run *run);
 
 /* ---- payments_checkout.c: the steps up to the capture */
 
+/* Whether the key may open payment pages and Stripe serves them. It changes nothing. False: run->error says why not. */
+bool payment_pages_work (struct run *run);
 enum task_end payment_authorize (struct payment_visit *visit);
 enum task_end payment_capture (struct payment_visit *visit);
 enum task_end payment_void (struct payment_visit *visit);

@@ -71,7 +71,8 @@ bool payments_check (struct run *run)
 {
     const struct worker_options *options = &run->worker->options;
     size_t count = 0;
-    if (!check_account (run, NULL) || (run->client != NULL && !check_providers (run, &count)))
+    if (!check_account (run, NULL) || !payment_pages_work (run) ||
+        (run->client != NULL && !check_providers (run, &count)))
         return false;
     if (options->site == NULL)
         run_say (run, "customers cannot return from the payment page; give --site");

@@ -145,7 +145,7 @@ static enum task_end open_page (struct payment_visit *visit)
         result = post (visit, (struct stripe_request){.collection = "checkout/sessions", .form = &form}, &session);
     if (result != STRIPE_OK) {
         bool overdue = visit->attempts >= OPEN_ATTEMPTS && wall_ms () > payment->created_ms + OPEN_MS;
-        if (!overdue && result != STRIPE_BAD_KEY)
+        if (!overdue && result != STRIPE_BAD_KEY && result != STRIPE_FORBIDDEN)
             return payment_fail (visit, result);
         payment_probe_request (run->worker);
         return payment_refuse (visit, run->error);
@@ -156,6 +156,17 @@ static enum task_end open_page (struct payment_visit *visit)
         visit->waits ? report_page (visit, id, url) : payment_refuse (visit, "Stripe has opened no payment page");
     json_decref (session);
     return end;
+}
+
+/* Closing a page that does not exist needs the same permission as opening one. */
+bool payment_pages_work (struct run *run)
+{
+    char key[32];
+    snprintf (key, sizeof key, "probe-%llu", (unsigned long long) wall_ms ());
+    const struct stripe_request request = {
+        .collection = "checkout/sessions", .id = "cs_probe", .action = "expire", .key = key};
+    enum stripe_result result = stripe_send (&(struct stripe){run, NULL}, &request, NULL);
+    return result == STRIPE_REFUSED || result == STRIPE_OK;
 }
 
 /* ---- what Stripe has */

@@ -340,6 +340,7 @@ enum task_end payment_probe_run (struct run *run, const struct maitred_task *tas
     enum stripe_result result = stripe_send (&(struct stripe){run, NULL}, &request, NULL);
     bool fails = result != STRIPE_OK && !stripe_is_final (result);
     run->worker->payment_events->probe_fails = fails;
+    fails = fails || !payment_pages_work (run);
     if (!fails || task->attempts < PROBE_ATTEMPTS)
         return fails ? TASK_AGAIN : TASK_DONE;
     run->later_ms = PROBE_PAUSES * run->worker->options.retry_ms;
