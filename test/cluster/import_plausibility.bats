@@ -253,3 +253,28 @@ hotel() {
   rows Name,Price Tea,€300
   matches '*cost now. Are they right?*line 2*Number:*' "$(at_terminal catalog)"
 }
+
+@test "a row with a section and no dish heads the dishes below it, whatever else it has" {
+  business restaurant
+  rows Category,Xy,Name,Price ,Welcome,, Boissons,Drinks,, ,,Tea,€3 ,,Milk,€2 Plats,Mains,, ,,Pie,€9
+  matches 'wrote 3 |*lines 3,6: These rows are taken as sections*' "$(import catalog)"
+  matches '*Plats*' "$(maitre catalog get "$MAITRE_PROVIDER/Pie" --json)"
+}
+
+@test "a changed stay without a reference is pointed out" {
+  hotel Twin,101 Twin,102
+  rows Guest,Room,Arrival,Nights "Al Fox,101,$(day 1),1" "Bo Lee,102,$(day 2),1"
+  import reserve
+  rows Guest,Room,Arrival,Nights "Al Fox,101,$(day 1),1" "Bo Lee,102,$(day 4),1" "Al Fox,101,$(day 9),1"
+  matches 'wrote 2 | lines 3: *may replace an imported booking*' "$(import reserve)"
+  rows Guest,Room,Arrival,Nights "Bo Lee,102,$(day 20),1"
+  matches 'wrote 1 | lines 2: *may replace an imported booking*' "$(import reserve)"
+}
+
+@test "a person is asked about ignored names of guests who return often" {
+  local guests=('Al Fox' 'Bo Lee' 'Cy Orr') n
+  hotel Twin,101
+  rows Xy,Room,Arrival,Nights
+  for n in {1..9}; do echo "${guests[n % 3]},101,$(day "$n"),1"; done >>file.csv
+  matches '*"Xy"*names*Number:*' "$(at_terminal reserve)"
+}

@@ -5,6 +5,7 @@
 #include "client/import/plan/bookings.h"
 
 #define PAGE_SIZE 1000
+#define MOVED_DAYS 31 /* how far before a row without a reference its former stay is looked for */
 
 /* A stay that needs one particular room. */
 struct claim {
@@ -19,6 +20,7 @@ struct bookings_matching {
     size_t count;
     json_t *by_id;  /* the rows by their ids, and by references that are ids of this cluster */
     json_t *others; /* how many bookings that no row has claimed there are for each guest, offer and dates */
+    json_t *absent; /* the business and guest of each imported booking that no row has */
     struct claim *claims;
     size_t claims_count;
     struct portal_stay *portals;
@@ -31,6 +33,13 @@ static const char *stay_key (struct job *job, const struct reserve_item *item, c
     id_format (&item->offer, offer);
     return pool_format (&job->pool, "%s %llu %llu %s", offer, (unsigned long long) item->first,
         (unsigned long long) (item->has_count ? item->count : 1), map_key (job, guest));
+}
+
+static const char *guest_key (struct job *job, const struct business *business, const char *guest)
+{
+    char provider[ID_TEXT_LEN + 1];
+    id_format (&business->id, provider);
+    return pool_format (&job->pool, "%s %s", provider, map_key (job, guest));
 }
 
 static void set_steps (struct booking *booking, const struct reservation *there)
@@ -164,6 +173,9 @@ static void take_reservation (
     }
     if (there->state != RESERVE_STATE_CONFIRMED)
         return;
+    if (there->imported && !there->has_calendar && rows == NULL)
+        map_set (matching->absent,
+            guest_key (job, business, pool_copy (&job->pool, there->contact.name.data, there->contact.name.len)), 0);
     if (there->has_calendar && rows == NULL && there->items_count == 1)
         add_portal_stay (matching, business, there);
     for (size_t i = 0; i < there->items_count && rows == NULL && there->contact.name.len > 0; i++) {
@@ -193,8 +205,9 @@ static void list_reservations (struct bookings_matching *matching, struct busine
     for (size_t i = 0; i < matching->count; i++) {
         const struct booking *booking = &matching->bookings[i];
         uint64_t day = booking->item.first * bookings_bucket_s (booking->offer) / ZONE_DAY_S;
-        if (booking->business == business && day <= request.first_day)
-            request.first_day = day > 0 ? day - 1 : 0; /* hours are counted in UTC */
+        uint64_t margin = booking->reference[0] == '\0' ? MOVED_DAYS : 1; /* hours are counted in UTC */
+        if (booking->business == business && day < request.first_day + margin)
+            request.first_day = day > margin ? day - margin : 0;
     }
     if (request.first_day == DAY_NUMBER_MAX)
         return;
@@ -263,6 +276,17 @@ static void warn_of_shorter_name (struct bookings_matching *matching, const stru
     }
 }
 
+/* Without a reference, a row whose stay has changed is a new booking. */
+static void warn_of_changed_stay (struct bookings_matching *matching, const struct booking *booking)
+{
+    struct job *job = matching->job;
+    if (booking->reference[0] == '\0' &&
+        map_get (matching->absent, guest_key (job, booking->business, booking->guest)) != SIZE_MAX)
+        report_warn (job, booking->row,
+            "These rows have no reference, and may replace an imported booking that is not in this file. If so, cancel "
+            "that one at the desk.");
+}
+
 static void index_row (struct bookings_matching *matching, const char *key, size_t index)
 {
     if (json_object_get (matching->by_id, key) == NULL)
@@ -273,8 +297,12 @@ static void index_row (struct bookings_matching *matching, const char *key, size
 struct bookings_matching *bookings_match (struct job *job, struct booking *bookings, size_t count)
 {
     struct bookings_matching *matching = pool_alloc (&job->pool, sizeof *matching);
-    *matching = (struct bookings_matching){
-        .job = job, .bookings = bookings, .count = count, .by_id = map_new (job), .others = map_new (job)};
+    *matching = (struct bookings_matching){.job = job,
+        .bookings = bookings,
+        .count = count,
+        .by_id = map_new (job),
+        .others = map_new (job),
+        .absent = map_new (job)};
     for (size_t i = 0; i < count; i++) {
         char digits[ID_TEXT_LEN + 1];
         id_format (&bookings[i].id, digits);
@@ -299,6 +327,7 @@ struct bookings_matching *bookings_match (struct job *job, struct booking *booki
                 "these rows is imported.");
         } else {
             warn_of_shorter_name (matching, booking);
+            warn_of_changed_stay (matching, booking);
             set_steps (booking, NULL);
         }
     }

@@ -114,7 +114,7 @@ static bool is_new_amount (
     map_set (seen, key, 0);
     return is_new || cell_refuse (job, booking->row, meaning,
                          "is repeated for one reference, and may be for the whole booking; give each row its share and "
-                         "a reference of its own");
+                         "a reference of its own, or choose another column as the reference");
 }
 
 /* Some systems repeat the amounts of a booking in each of its rows. Our own export, whose references are ids, does not. */

@@ -106,7 +106,7 @@ void columns_ask_ignored (struct job *job)
 {
     static const enum meaning dates[] = {MEANING_ARRIVAL, MEANING_DEPARTURE, MEANING_LAST_NIGHT, MEANING_IGNORE};
     static const enum meaning money[] = {
-        MEANING_TOTAL, MEANING_NIGHTLY_PRICE, MEANING_PAID, MEANING_BALANCE, MEANING_IGNORE};
+        MEANING_TOTAL, MEANING_NIGHTLY_PRICE, MEANING_PAID, MEANING_BALANCE, MEANING_REFERENCE, MEANING_IGNORE};
     static const enum meaning names[] = {
         MEANING_GUEST, MEANING_FIRST_NAME, MEANING_NAME_PART, MEANING_NOTE, MEANING_IGNORE};
     for (size_t i = 0; i < job->columns_count; i++) {

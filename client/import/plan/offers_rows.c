@@ -217,6 +217,11 @@ static void take_row (struct gathering *gathering, size_t index)
     if (entry.business == NULL || (entry.name[0] != '\0' && !take_price_unit (job, &entry)) ||
         !offers_settle_prices (job, &entry))
         return;
+    if (lacks_price (job, &entry) && entry.name[0] == '\0' && cell_says (job, row, MEANING_SECTION)) {
+        gathering->section = entry.section;
+        report_add (job, "notes", row, "These rows are taken as sections.");
+        return;
+    }
     if (lacks_price (job, &entry))
         report_add (job, "skipped", row,
             entry.name[0] == '\0' ? "a row without a name and a price"

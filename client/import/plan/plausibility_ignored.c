@@ -72,6 +72,11 @@ static bool is_name (const char *text)
     return columns_is_words (text) && strpbrk (text, DIGITS "@") == NULL && !iswlower ((wint_t) text_next (&last));
 }
 
+static bool is_full_name (const char *text)
+{
+    return is_name (text) && !is_one_word (text);
+}
+
 static bool is_several (const char *text)
 {
     return is_small_number (text) && strtoul (text, NULL, 10) > 1;
@@ -122,6 +127,7 @@ static const struct kind {
     {BOOKINGS, MEANING_CHILDREN, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS | ROOMS, MEANING_PEOPLE, is_small_number, is_several, "small numbers", DOUBT_SLIGHT},
     {BOOKINGS, MEANING_STATE, columns_is_flag, columns_is_flag, "yes or no", DOUBT_SERIOUS},
+    {BOOKINGS, MEANING_GUEST, is_name, is_full_name, "names", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_NAME_PART, is_name, is_name, "names", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_FIRST_NAME, is_name, is_name, "names", DOUBT_SERIOUS},
     {BOOKINGS, MEANING_REFERENCE, values_is_code, columns_is_distinctive, "codes", DOUBT_SLIGHT},
@@ -152,6 +158,8 @@ static bool may_have (const struct job *job, size_t column, enum meaning meaning
         return column > 0 && has_partial_names (job, column - 1);
     if (job_has (job, meaning))
         return false;
+    if (meaning == MEANING_GUEST)
+        return !job_has (job, MEANING_FIRST_NAME) && columns_distinct (job, column, 3) == 3;
     if (meaning == MEANING_FIRST_NAME)
         return column + 1 < job->columns_count && has_partial_names (job, column + 1);
     if (meaning == MEANING_REFERENCE)
