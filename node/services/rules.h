@@ -28,7 +28,7 @@
  *   - the record of changes, and the suspension and deletion of providers */
 #define RULES_4 4
 
-/* Release 0.5.0, not released yet:
+/* Release 0.5.0, frozen:
  *   - the links of a revoked API key are listed and handed over (accounts/key_links)
  *   - a change of time zone warns of shifted bookings, or asks first
  *   - a booking that is paid or invoiced has an account row (billing/account), with tips, advances and refunds of a line
