@@ -95,6 +95,7 @@ static void *serve (void *argument)
         run.error[0] = '\0';
         run.later_ms = 0;
         run.recipient_failed = false;
+        run.is_retry = job->task.attempts > 0;
         maitre_id_format (&job->task.task, run.key);
         if (run.curl == NULL ||
             (run.client == NULL && maitre_new_with_warnings (NULL, &options, &run.client, NULL) != MAITRE_OK))

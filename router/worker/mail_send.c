@@ -167,6 +167,14 @@ static void disconnect (CURL *curl)
 }
 
 static atomic_uint addresses_refused; /* since the server last accepted a mail */
+static atomic_bool has_accepted;
+
+/* A server that refuses everybody probably has another reason than it gives. A new worker lacks the count of the one
+ * before it, so it keeps that one's mails until the server accepts any. */
+static bool suspects_server (const struct run *run)
+{
+    return ++addresses_refused > REFUSED_IN_A_ROW_MAX || (run->is_retry && !has_accepted);
+}
 
 enum task_end mail_send (struct run *run, const char *to, const char *text)
 {
@@ -195,12 +203,13 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
     curl_slist_free_all (recipients);
     if (code == CURLE_OK) {
         addresses_refused = 0;
+        has_accepted = true;
         return TASK_DONE;
     }
     hide_address (session.reply, to);
     enum mail_refusal refusal = mail_refusal_read (session.refused, session.reply);
-    if (refusal == MAIL_REFUSAL_RECIPIENT && ++addresses_refused > REFUSED_IN_A_ROW_MAX)
-        refusal = MAIL_REFUSAL_UNCLEAR; /* a server that refuses everybody probably has another reason than it gives */
+    if (refusal == MAIL_REFUSAL_RECIPIENT && suspects_server (run))
+        refusal = MAIL_REFUSAL_UNCLEAR;
     run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
     if (refusal == MAIL_REFUSAL_RECIPIENT)
         run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);

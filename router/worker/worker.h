@@ -74,6 +74,7 @@ struct run {
     char key[MAITRE_ID_TEXT_SIZE]; /* of this task, whoever runs it and however often: an idempotency key */
     char error[WORKER_ERROR_SIZE]; /* why it is not done: people read it */
     uint32_t later_ms;
+    bool is_retry;
     bool recipient_failed; /* the operator's service works, but has refused this task */
 };
 

@@ -37,9 +37,10 @@ test ("a refused mail raises an alarm, shows at the desk, blocks no other, and g
 });
 
 test ("a server that calls every address unknown raises an alarm, however the mails are spread", async () => {
-  let repaired = false, accepted = 0;
-  const { url } = await mailServer ({ accept: async () => repaired ? (accepted++, "250 kept") : "550 5.1.1 User unknown" });
-  const running = await worker ("--mail", url, "--mail-from", "town@example.com", "--lease", "10000");
+  let repaired = false, accepted = 0, refused = 0;
+  const { url } = await mailServer ({ accept: async () => repaired ? (accepted++, "250 kept") : (refused++, "550 5.1.1 User unknown") });
+  const start = () => worker ("--mail", url, "--mail-from", "town@example.com", "--lease", "10000");
+  let running = await start ();
   for (let i = 0; i < 8; i++) {
     const id = await provider ({ address: "1 Quay" }), offer = beside (id), reservation = beside (id);
     await ask ("catalog.PutOffer", { offer, provider: id, kind: "room", name: "Double", price_minor: 9000, currency: "GBP",
@@ -48,6 +49,10 @@ test ("a server that calls every address unknown raises an alarm, however the ma
     await ask ("reserve.Create", { reservation, mode: "book", items: [{ offer, first: 40001 }], contact: { email: `g${i}@example.com` } });
   }
   await until (async () => (await ask ("cluster.Status", {})).problems.some (one => one.kind === "mail_failing"), "the alarm");
+  await running.end ();
+  refused = 0;
+  running = await start ();
+  await until (() => refused >= 3, "the attempts of the next worker");
   repaired = true;
   await until (() => accepted === 3, "the mails after the first five");
   await running.end ();
