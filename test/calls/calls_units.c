@@ -287,11 +287,14 @@ static void check_fixed_stays (
     struct calls_world *world = shard->world;
     const struct units_assign_request *assign =
         is_cause (world, METHOD_NUMBER_UNITS_ASSIGN) ? world->cause->request : NULL;
+    const struct reserve_move_request *move =
+        is_cause (world, METHOD_NUMBER_RESERVE_MOVE) ? world->cause->request : NULL;
     bool same_dates = before->stays_count == after->stays_count;
     for (size_t i = 0; same_dates && i < before->stays_count; i++)
         same_dates = before->stays[i].begin == after->stays[i].begin && before->stays[i].end == after->stays[i].end &&
                      before->stays[i].companion == after->stays[i].companion;
     if ((assign != NULL && (assign->swap || id_equal (&assign->reservation, id))) ||
+        (move != NULL && move->has_unit && id_equal (&move->reservation, id)) ||
         (!same_dates && before->stays_count + after->stays_count > 2))
         return;
     for (size_t i = 0; i < before->stays_count; i++) {
