@@ -186,7 +186,7 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (WAITING_APART_FORGOTTEN, "reserve", SHARD,
         "nobody looks whether what several shards have is free for who waits"),
     ENTRY (WAITING_GETS_WHAT_IS_TAKEN, "reserve", SHARD, "who waits is given a place that is still another's"),
-    ENTRY (WAITING_NOT_TOLD, "reserve", SHARD, "a place is free, and nobody who waits for it hears of it"),
+    ENTRY (WAITING_NOT_TOLD, "calls", STORIES, "a place is free, and nobody who waits for it hears of it"),
     ENTRY (WAITING_LAST_COMES_FIRST, "reserve", UNIT ("test_services_waiting"),
         "of those who wait the last one gets the place"),
     ENTRY (QUOTA_NOT_ASKED, "reserve", SHARD, "rooms are sold that share a house which is full"),
