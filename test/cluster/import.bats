@@ -330,7 +330,7 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   same 'noon=price station=section' \
     "$(maitre catalog import file.csv --currency EUR --json | jq -r '[.columns[].suggestion.value // empty] | join (" ")')"
   matches '*may be useful:*--column noon=price*if it is the price*' "$(maitre catalog import file.csv --currency EUR)"
-  dishes 'shop,category,name,price\nBar,Cakes,,\nBar,Drinks,Tea,2\n' >/dev/null
+  dishes 'shop,category,name,price,notes\nBar,,,,Closed\nBar,Drinks,Tea,2,\n' >/dev/null
   matches '*line 2: a row without a name and a price*' "$(maitre catalog import file.csv --currency EUR)"
   same 'Tea: 2.00 | Bun: 3.50' "$(dishes 'name,price,notes\nTea,2,00,\nBun,3,50,\n')"
   matches '*lines 2, 3: These rows have more cells*"price"*' "$(maitre catalog import file.csv --currency EUR)"
