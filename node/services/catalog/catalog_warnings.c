@@ -75,6 +75,13 @@ static bool shares_no_calendar (struct service_call *call, const struct offer *o
            service_list (call, &(struct service_page){.limit = 1}, &siblings, false, find_sibling, &head).len > 0;
 }
 
+/* Beds in several dormitories look the same, so this is not refused. */
+static bool lets_house_twice (const struct offer *offer)
+{
+    return offer->kind == OFFER_KIND_ROOM && offer->capacity > 1 && offer->units == 0 && !offer->has_quota &&
+           offer->use.resources_count > 1;
+}
+
 static const char *quota_problem (struct service_call *call, const struct offer *offer)
 {
     if (!offer->has_quota || offer->has_loose_quota)
@@ -85,6 +92,8 @@ static const char *quota_problem (struct service_call *call, const struct offer 
 
 static void warn (struct offer *offer, const char *field, const char *message)
 {
+    if (offer->warnings_count == OFFER_WARNINGS_COUNT_MAX) /* released clients read two */
+        return;
     offer->has_warnings = true;
     offer->warnings[offer->warnings_count++] =
         (struct offer_warning){.field = bytes_text (field), .message = bytes_text (message)};
@@ -93,12 +102,16 @@ static void warn (struct offer *offer, const char *field, const char *message)
 void catalog_warnings_show (struct service_call *call, struct offer *offer)
 {
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
-    bool apart = shares_no_calendar (call, offer);
+    bool apart = shares_no_calendar (call, offer), twice = lets_house_twice (offer);
     const char *bad_quota = quota_problem (call, offer);
-    if ((!idle_terms && !always_open && !apart && bad_quota == NULL) ||
+    if ((!idle_terms && !always_open && !apart && !twice && bad_quota == NULL) ||
         !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;
     offer->warnings = service_alloc (call, OFFER_WARNINGS_COUNT_MAX * sizeof *offer->warnings);
+    if (twice)
+        warn (offer, "capacity",
+            "several parties can book this offer for one night, and would share its rooms; if it is a whole house, "
+            "give it the capacity 1");
     if (idle_terms)
         warn (offer, "terms",
             "this offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give "
@@ -109,7 +122,7 @@ void catalog_warnings_show (struct service_call *call, struct offer *offer)
         warn (offer, "use",
             "this offer shares no calendar with your others, so they can all be booked for the same time; give offers "
             "of the same band or hall the same resource");
-    if (always_open && offer->warnings_count < OFFER_WARNINGS_COUNT_MAX) /* released clients read two */
+    if (always_open)
         warn (offer, "policy.opening_hours",
             "guests can book this offer outside your weekly opening hours; choose whether it follows the opening "
             "hours");

@@ -59,6 +59,10 @@ function Editor({ offer }: { offer: Offer }) {
                 "Guests can book this offer outside your weekly opening hours; choose whether it follows the opening hours under <a>Booking rules</a>",
               )}
             />
+          ) : field === "capacity" ? (
+            t(
+              "Several parties can book this offer for one night, and would share its rooms; if it is a whole house, offer only one of it",
+            )
           ) : field === "terms" ? (
             t(
               "This offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give the offer a price, or remove them",
