@@ -205,6 +205,8 @@ static void put_event (struct calendar_feed *feed, size_t at, icalcomponent *eve
         .start_ms = period[0].utc ? (uint64_t) period[0].local_s * 1000 : 0,
         .has_end_ms = period[1].utc,
         .end_ms = period[1].utc ? (uint64_t) period[1].local_s * 1000 : 0,
+        .has_start_minute = !period[0].utc && period[0].local_s % DAY_S > 0,
+        .start_minute = period[0].utc ? 0 : (uint32_t) (period[0].local_s % DAY_S / 60),
         .has_end_minute = !period[1].utc && period[1].local_s % DAY_S > 0,
         .end_minute = period[1].utc ? 0 : (uint32_t) (period[1].local_s % DAY_S / 60),
         .has_tentative = tentative,

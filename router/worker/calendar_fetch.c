@@ -130,8 +130,8 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
         fetch->feed.complete_until = 0;
         for (size_t i = 0; i < fetch->feed.count; i++) {
             struct maitred_portal_event *event = &fetch->feed.events[i];
-            event->has_end_minute = false;
-            event->end_minute = 0;
+            event->has_start_minute = event->has_end_minute = false;
+            event->start_minute = event->end_minute = 0;
             if (version == 3)
                 event->has_tentative = event->tentative = event->has_transparent = event->transparent = false;
         }

@@ -104,6 +104,10 @@ static void draw_feed (
             .transparent = true,
             .arrival = arrival,
             .departure = same ? import->stays[i].departure : arrival + calls_below (world, 5)};
+        struct portal_event *event = &request->events[request->events_count - 1];
+        event->has_start_minute = event->has_end_minute = (arrival + count) % 4 == 0;
+        event->start_minute = event->has_start_minute ? arrival * 420 % 1440 : 0;
+        event->end_minute = event->has_end_minute ? (event->departure + i) * 660 % 1440 : 0;
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "test/support/portal_rig.h"
 #include "test/support/venue_rig.h"
 
 #define SOLD_OUT(offer, first) assert_refused (try_book (&(offer), first, 1, &(struct id){{0}}), REFUSED, "SOLD_OUT")
@@ -205,6 +206,74 @@ static void test_inventory__an_old_booking_through_a_quota_gets_a_court (void **
     assert_int_equal (at_desk (&old).assignments_count, 1);
 }
 
+static struct portal_event party_at (uint64_t from_hour, uint64_t to_hour)
+{
+    struct portal_event party = event ("party", BOOKED, 0, 0);
+    party.arrival = TUESDAY;
+    party.departure = TUESDAY + to_hour / 24;
+    party.has_start_minute = party.has_end_minute = true;
+    party.start_minute = from_hour * 60;
+    party.end_minute = to_hour % 24 * 60;
+    return party;
+}
+
+static void test_inventory__a_portals_event_takes_its_own_hours (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 1440, 1), hourly = venue (OFFER_KIND_HALL, 60, 1), waiting;
+    struct reserve_item late = world_item (&hourly, hour_at (TUESDAY, 25), 1, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {480, 960}, .after_minutes = 60}));
+    assert_ok (take (&hourly, "H"));
+    const struct id listing = connect_portal (&hall, NULL);
+    assert_changes (IMPORT (&listing, party_at (20, 26)), 1, 0, 0, 0);
+    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
+    SOLD_OUT (hourly, hour_at (TUESDAY, 26));
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 19), 1);
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 27), 1);
+    assert_int_equal (conflicts ().conflicts_count, 0);
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_WAITLIST, &late, 1, &waiting));
+    assert_changes (IMPORT (&listing, party_at (18, 23)), 0, 0, 0, 0);
+    assert_int_equal (at_desk (&waiting).stage, RESERVE_STAGE_HELD);
+    assert_int_equal (conflicts ().conflicts_count, 1);
+    assert_int_equal (conflicts ().conflicts->starts_ms, second_at (TUESDAY, 19) * 1000);
+    assert_changes (import (&listing, NULL, 0), 0, 0, 1, 0);
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
+}
+
+static void test_inventory__a_portals_event_in_utc_takes_only_its_hall (void **state)
+{
+    (void) state;
+    struct id halls = venue (OFFER_KIND_HALL, 1440, 2), east = venue (OFFER_KIND_HALL, 60, 1),
+              west = venue (OFFER_KIND_HALL, 60, 1);
+    assert_ok (add_units (&halls, "EW"));
+    assert_ok (take_with (&halls, "", (struct resource_use){.day_period = {480, 960}}));
+    assert_ok (take (&east, "E"));
+    assert_ok (take (&west, "W"));
+    const struct id listing = connect_portal (&halls, "W");
+    const struct portal_event until_midnight_utc = {
+        .arrival = TUESDAY, .departure = TUESDAY + 1, .has_start_ms = true, .start_ms = second_at (TUESDAY, 14) * 1000};
+    assert_changes (IMPORT (&listing, until_midnight_utc), 1, 0, 0, 0);
+    SOLD_OUT (west, hour_at (TUESDAY, 25));
+    (void) book (&bob, &west, hour_at (TUESDAY, 26), 1);
+    (void) book (&bob, &east, hour_at (TUESDAY, 25), 1);
+    assert_int_equal (conflicts ().conflicts_count, 0);
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){listing}));
+    (void) book (&bob, &west, hour_at (TUESDAY, 25), 1);
+}
+
+static void test_inventory__a_house_for_two_parties_gets_a_warning (void **state)
+{
+    (void) state;
+    for (uint64_t capacity = 1; capacity <= 2; capacity++) {
+        const struct id house = venue (OFFER_KIND_ROOM, 1440, capacity);
+        struct catalog_get_reply reply;
+        assert_ok (take (&house, "AB"));
+        assert_ok (world_read (w, METHOD_NUMBER_CATALOG_GET, &admin, &(struct catalog_get_request){.id = house}));
+        world_reply (w, &catalog_get_reply_type, &reply);
+        assert_int_equal (reply.offer.warnings_count, capacity - 1);
+    }
+}
+
 #define TEST(name, begin) cmocka_unit_test_setup_teardown (test_inventory__##name, begin, teardown)
 
 int main (void)
@@ -214,6 +283,9 @@ int main (void)
         TEST (a_sale_keeps_its_hours_until_the_owner_releases_them, setup),
         TEST (naming_rooms_reveals_a_conflict_which_stops_nothing, setup),
         TEST (kept_hours_go_along_to_another_unit_or_resource, setup),
+        TEST (a_portals_event_takes_its_own_hours, setup),
+        TEST (a_portals_event_in_utc_takes_only_its_hall, setup),
+        TEST (a_house_for_two_parties_gets_a_warning, setup),
         TEST (a_sold_session_is_not_overlapped, setup),
         TEST (a_waiter_outlasts_their_rate_plan, setup),
         TEST (a_sale_reaches_the_quota_of_its_quota, setup_old),

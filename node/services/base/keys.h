@@ -143,6 +143,7 @@ enum table {
     TABLE_UNIT_MOVES,          /* reservation                  unit-move-log */
     TABLE_UNIT_ADOPTION,       /* provider, number u32         ids of reservations that wait for their first units */
     TABLE_QUOTA_CLAIMS = 94,   /* offer, night u32             u32: taken.h */
+    TABLE_RESOURCE_EVENTS,     /* offer, calendar              packed: resource_events.c */
     TABLE_CALENDAR = 242,      /* calendar                     calendar */
     TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
     TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */

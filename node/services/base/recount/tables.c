@@ -75,6 +75,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_RESOURCE_ITEM] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
     [TABLE_RESOURCE_BOOKING] = {1 + ID_SIZE},
     [TABLE_RESOURCE_KEPT] = {1 + ID_SIZE + 4 + 4 + 4 + ID_SIZE},
+    [TABLE_RESOURCE_EVENTS] = {1 + 2 * ID_SIZE, .owners = {FIRST, SECOND}},
     [TABLE_RESOURCE_LAPSED] = {1 + 2 * ID_SIZE + 4 + 4 + 4, .owners = {FIRST, SECOND}},
     [TABLE_LINKS_CHECKED] = {1},
     [TABLE_GROUP_CUSTOMER] = {1 + 2 * ID_SIZE, &group_customer_type},

@@ -44,6 +44,7 @@ struct census {
     const struct time_zone *zone;
     struct resource_users users;
     struct range seconds;
+    struct range event; /* the times that a portal has for the present booking */
     bool is_full;
     size_t bookings_count, booking, things_count, uses_count;
     struct id bookings[SERVICE_PAGE_SCANNED_MAX];
@@ -92,6 +93,10 @@ static void add_buckets (
     if (side->head.bucket_kind != BUCKET_KIND_NIGHT) {
         add_use (self, thing, user, 1, schedule_seconds (&side->head, self->zone, buckets));
         return;
+    }
+    if (self->event.end > 0) {
+        user = user != 0 ? user : checksum64 (0, id_bytes (&self->bookings[self->booking]));
+        add_use (self, thing, user, 1, self->event);
     }
     for (uint64_t day = buckets.begin; day < buckets.end; day += step)
         add_use (self, thing, user, 1,
@@ -172,6 +177,13 @@ static void add_stay (struct census *self, const struct unit_stay *stay, size_t 
             add_named (self, &side, buckets, unit.name, 0);
 }
 
+static void find_event (void *argument, struct resource_event event)
+{
+    struct census *self = argument;
+    if (id_equal (&event.reservation, &self->bookings[self->booking]))
+        self->event = event.seconds;
+}
+
 static void add_booking (struct census *self)
 {
     size_t mark = self->call->arena->used;
@@ -179,6 +191,9 @@ static void add_booking (struct census *self)
     struct unit_booking stays;
     if (reserve_load (self->call, &self->bookings[self->booking], &booked) && reserve_takes_inventory (&booked)) {
         units_booking_load (self->call, &booked.reservation, &stays);
+        self->event = (struct range){0};
+        if (booked.has_calendar)
+            resource_events_each (self->call, &booked.items->offer, find_event, self);
         for (size_t i = 0; i < booked.items_count; i++)
             add_item (self, &booked, &booked.items[i], &stays);
         for (size_t i = 0; i < stays.stays_count; i++)

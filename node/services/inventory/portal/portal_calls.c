@@ -233,8 +233,10 @@ static void stop_import (struct service_call *call, struct calendar *calendar)
     portal.calendar.has_url = false;
     portal.import.taken = (struct calendar_taken){0};
     portal.import.wanted_count = 0;
-    for (size_t i = 0; i < portal.import.stays_count; i++)
-        portal.import.stays[i].has_conflict = portal.import.stays[i].pending = false;
+    for (size_t i = 0; i < portal.import.stays_count; i++) {
+        struct calendar_stay *stay = &portal.import.stays[i];
+        stay->has_conflict = stay->pending = stay->has_starts_s = stay->has_ends_s = false;
+    }
     (void) portal_blocks_follow (&portal, NULL);
     portal.calendar.has_failing_ms = portal.calendar.has_failure_mailed = false;
     portal.calendar.has_error = portal.calendar.has_empty = false;

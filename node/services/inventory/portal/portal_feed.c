@@ -88,6 +88,20 @@ static uint64_t handover_minute (const struct portal *portal)
     return use.has_day_period ? use.day_period.from_minute : SCHEDULE_DAY_MINUTES / 2;
 }
 
+/* Empty for an event that has only dates. Beside a time in UTC, a date was midnight in UTC. */
+static struct range seconds_of (const struct time_zone *zone, const struct portal_event *event)
+{
+    bool in_utc = event->has_start_ms || event->has_end_ms;
+    struct range seconds = {event->has_start_ms ? event->start_ms / 1000 : event->arrival * ZONE_DAY_S,
+        event->has_end_ms ? event->end_ms / 1000 : event->departure * ZONE_DAY_S};
+    if (!event->has_start_ms && (event->has_start_minute || !in_utc))
+        seconds.begin = schedule_time_s (zone, event->arrival, event->start_minute);
+    if (!event->has_end_ms && (event->has_end_minute || !in_utc))
+        seconds.end = schedule_time_s (zone, event->departure, event->end_minute);
+    bool timed = in_utc || event->has_start_minute || event->has_end_minute;
+    return timed && seconds.begin < seconds.end && seconds.end < TIME_MS_MAX / 1000 ? seconds : (struct range){0};
+}
+
 struct night_set portal_feed_keeps (
     const struct portal *portal, const struct portal_feed *feed, struct night_set nights)
 {
@@ -118,6 +132,8 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
             event->has_end_ms ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
         period.departure += minute > handover && period.departure < DAY_NUMBER_MAX;
         period.departure = amount_max (period.departure, period.arrival + 1);
+        if (offer_is_by_day (&portal->head) && call->rules >= RULES_5)
+            period.seconds = seconds_of (zone, event);
         period.claim = claim_of (event, period.departure - period.arrival);
         if (!is_our_event (portal, event->uid) && !is_listed (&feed, &period))
             feed.periods[feed.count++] = period;

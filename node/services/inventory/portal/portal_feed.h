@@ -3,6 +3,7 @@
 #define MAITRED_NODE_SERVICES_PORTAL_PORTAL_FEED_H
 
 #include "node/services/inventory/portal/portal.h"
+#include "node/services/inventory/stock/schedule.h"
 
 #define PORTAL_STAYS_MAX CALENDAR_IMPORT_STAYS_COUNT_MAX
 #define PORTAL_PERIODS_MAX (CALENDAR_SYNC_REQUEST_EVENTS_COUNT_MAX + PORTAL_STAYS_MAX)
@@ -19,6 +20,7 @@ enum portal_claim {
 struct portal_period {
     enum portal_claim claim;
     uint64_t uid, arrival, departure;
+    struct range seconds; /* of an event with times, if the offer is hired by the day */
     struct bytes note;
     bool divided; /* portal_divide has made it, so its UID changes with its dates */
     bool matched; /* it is a stored stay */

@@ -45,6 +45,13 @@ static void unsettle (struct calendar_stay *stay)
     stay->pending = true;
 }
 
+static void take_times (struct calendar_stay *stay, const struct portal_period *booking)
+{
+    stay->has_starts_s = stay->has_ends_s = booking->seconds.end > 0;
+    stay->starts_s = booking->seconds.begin;
+    stay->ends_s = booking->seconds.end;
+}
+
 /* The start of a running stay may drift from day to day, which is no change. */
 static void take_booking (const struct portal *portal, struct calendar_stay *stay, const struct portal_period *booking)
 {
@@ -56,6 +63,7 @@ static void take_booking (const struct portal *portal, struct calendar_stay *sta
     stay->arrival = running ? stay->arrival : booking->arrival;
     stay->departure = booking->departure;
     stay->gone = false;
+    take_times (stay, booking);
 }
 
 /* An event that would make no booking still keeps the one that it has. An echo may get the UID of a cancelled stay. */
@@ -119,13 +127,14 @@ static void add_new (struct portal *portal, const struct portal_feed *feed, stru
         if (match->overflow)
             break;
         match->notes[import->stays_count] = booking->note;
-        import->stays[import->stays_count++] = (struct calendar_stay){.number = ++import->numbers,
+        import->stays[import->stays_count] = (struct calendar_stay){.number = ++import->numbers,
             .uid = booking->uid,
             .arrival = booking->arrival,
             .departure = booking->departure,
             .pending = true,
             .has_reason = feed->first,
             .reason = bytes_text (feed->first ? PORTAL_MAY_EXIST : "")};
+        take_times (&import->stays[import->stays_count++], booking);
     }
 }
 

@@ -3,7 +3,7 @@
 
 #include "node/services/base/trial/draft.h"
 #include "node/services/inventory/stock/days.h"
-#include "node/services/inventory/units/units.h"
+#include "node/services/inventory/units/resource.h"
 #include "schemas/zone/zone.h"
 
 _Static_assert(CALENDAR_IMPORT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an import is a value of the state");
@@ -62,6 +62,19 @@ void portal_store_calendar (struct service_call *call, const struct calendar *ca
     service_store (call, &key, &calendar_type, calendar);
 }
 
+static struct bytes pack_events (struct service_call *call, const struct calendar_import *import)
+{
+    struct resource_event *events = service_alloc (call, import->stays_count * sizeof *events);
+    size_t count = 0;
+    for (size_t i = 0; i < import->stays_count; i++) {
+        const struct calendar_stay *stay = &import->stays[i];
+        if (stay->has_ends_s && !stay->dismissed && !(stay->gone && stay->settled))
+            events[count++] = (struct resource_event){
+                {stay->starts_s, stay->ends_s}, stay->has_reservation ? stay->reservation : (struct id){{0}}};
+    }
+    return resource_events_pack (call, events, count);
+}
+
 void portal_store (struct portal *portal)
 {
     struct calendar *calendar = &portal->calendar;
@@ -75,6 +88,9 @@ void portal_store (struct portal *portal)
     }
     service_store (portal->call, &key, &calendar_import_type, import);
     portal_store_calendar (portal->call, calendar);
+    size_t mark = portal->call->arena->used;
+    resource_events_store (portal->call, &portal->head, &calendar->calendar, pack_events (portal->call, import));
+    portal->call->arena->used = mark;
 }
 
 struct collection {
@@ -134,6 +150,10 @@ static void recount_calendar (struct service_call *call, struct recount *recount
     struct key key = key_pair (TABLE_PROVIDER_CALENDAR, &calendar.provider, id);
     recount_index_value (recount, &key, id_bytes (&calendar.offer));
     portal_import_load (call, id, &import);
+    const struct bytes events = pack_events (call, &import);
+    key = key_pair (TABLE_RESOURCE_EVENTS, &calendar.offer, id);
+    if (events.len > 0)
+        recount_index_value (recount, &key, events);
     for (size_t i = 0; i < import.blocked_count; i++)
         recount_named_units (
             recount, &calendar.offer, import.blocked[i].begin, import.blocked[i].end - import.blocked[i].begin, 1, 0);
@@ -157,6 +177,7 @@ static void recount_import (struct service_call *call, struct recount *recount, 
 void portal_recount (struct service_call *call, struct recount *recount)
 {
     recount_index_table (recount, TABLE_PROVIDER_CALENDAR);
+    recount_index_table (recount, TABLE_RESOURCE_EVENTS);
     recount_each (call, recount, TABLE_CALENDAR, recount_calendar);
     recount_each (call, recount, TABLE_CALENDAR_IMPORT, recount_import);
 }

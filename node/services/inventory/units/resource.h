@@ -13,7 +13,8 @@
  *   3. No sale adds a bucket that overlaps a rival's booking, block or session, buffers included.
  *   4. An offer with a quota has that quota's `use`. They share its resources as the bookings of one offer do.
  *   5. A sale also keeps what its offer has given up since: a `former` use of TABLE_RESOURCE_USERS, with a row in
- *      TABLE_RESOURCE_KEPT for the buckets that the sale has had ever since. */
+ *      TABLE_RESOURCE_KEPT for the buckets that the sale has had ever since.
+ *   6. A portal's stay also takes its offer's resources at the times of its event: TABLE_RESOURCE_EVENTS. */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 #define MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 
@@ -176,6 +177,24 @@ bool resource_kept_release (struct service_call *call, const struct id *reservat
 bool resource_kept_may_return (
     struct service_call *call, const struct id *reservation, struct counter_runs wanted, struct units_problem *problem);
 void resource_kept_return (struct service_call *call, const struct id *reservation, struct counter_runs wanted);
+
+/* ---- resource_events.c */
+
+struct resource_event {
+    struct range seconds;
+    struct id reservation; /* zero while it has none */
+};
+
+struct bytes resource_events_pack (struct service_call *call, const struct resource_event *events, size_t count);
+
+/* Replaces the events of one calendar, and tells the rivals if they differ. */
+void resource_events_store (
+    struct service_call *call, const struct offer_head *head, const struct id *calendar, struct bytes packed);
+
+/* Visits those of all the offer's calendars. The visitor keeps nothing in the arena. */
+typedef void resource_event_visit (void *argument, struct resource_event event);
+void resource_events_each (
+    struct service_call *call, const struct id *offer, resource_event_visit *visit, void *argument);
 
 /* ---- resource_guests.c */
 

@@ -31,15 +31,20 @@ static uint64_t first_day_from (const struct resources *self, uint64_t minute, u
     return day;
 }
 
-/* The buckets of `to` that cannot be used together with these of `from`. The days of `from` count as one period. */
-static struct range translate (const struct resources *self, const struct resource_side *from, struct range buckets,
-    const struct resource_side *to, bool buffered)
+static struct range with_buffers (
+    const struct resource_side *from, struct range seconds, const struct resource_side *to)
 {
-    struct range seconds = seconds_of (self, from, buckets), found;
-    if (buffered) {
-        seconds.begin = amount_less (seconds.begin, 60 * (from->use.before_minutes + to->use.after_minutes));
-        seconds.end += 60 * (from->use.after_minutes + to->use.before_minutes);
-    }
+    return (struct range){amount_less (seconds.begin, 60 * (from->use.before_minutes + to->use.after_minutes)),
+        seconds.end + 60 * (from->use.after_minutes + to->use.before_minutes)};
+}
+
+/* The buckets of `to` that cannot be used while `from` is used for these seconds. */
+static struct range buckets_during (const struct resources *self, const struct resource_side *from,
+    struct range seconds, const struct resource_side *to, bool buffered)
+{
+    struct range found;
+    if (buffered)
+        seconds = with_buffers (from, seconds, to);
     if (to->head.bucket_kind == BUCKET_KIND_NIGHT)
         found = (struct range){first_day_from (self, resource_day_period (to).to_minute, seconds.begin + 1),
             first_day_from (self, resource_day_period (to).from_minute, seconds.end)};
@@ -48,6 +53,13 @@ static struct range translate (const struct resources *self, const struct resour
             calendar_slot_at (&to->head, amount_less (seconds.end, 1)) + 1};
     found.end = amount_min (found.end, (uint64_t) BUCKET_NUMBER_MAX + 1);
     return found;
+}
+
+/* The same for buckets of `from`, whose days count as one period. */
+static struct range translate (const struct resources *self, const struct resource_side *from, struct range buckets,
+    const struct resource_side *to, bool buffered)
+{
+    return buckets_during (self, from, seconds_of (self, from, buckets), to, buffered);
 }
 
 struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets)
@@ -74,19 +86,24 @@ void resource_blame_add (struct resource_blame *blame, const struct id *reservat
 }
 
 /* `reservation` may be NULL. */
+static void add_seconds (const struct survey *survey, struct range seconds, bool buffered, const struct id *reservation)
+{
+    const struct resources *self = survey->self;
+    struct range own = range_common (survey->own, buckets_during (self, survey->rival, seconds, &self->own, buffered));
+    meter_add (USE_WORK);
+    if (own.begin < own.end)
+        memset (survey->taken + (own.begin - survey->own.begin), true, own.end - own.begin);
+    if (own.begin < own.end && reservation != NULL && self->blame != NULL)
+        resource_blame_add (self->blame, reservation);
+}
+
 static void add_sale (const struct survey *survey, struct range buckets, bool buffered, const struct id *reservation)
 {
     buckets = range_common (buckets, survey->theirs);
     uint64_t step = survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT ? 1 : buckets.end - buckets.begin;
-    for (uint64_t at = buckets.begin; at < buckets.end; at += step) {
-        struct range own = range_common (survey->own,
-            translate (survey->self, survey->rival, (struct range){at, at + step}, &survey->self->own, buffered));
-        meter_add (USE_WORK);
-        if (own.begin < own.end)
-            memset (survey->taken + (own.begin - survey->own.begin), true, own.end - own.begin);
-        if (own.begin < own.end && reservation != NULL && survey->self->blame != NULL)
-            resource_blame_add (survey->self->blame, reservation);
-    }
+    for (uint64_t at = buckets.begin; at < buckets.end; at += step)
+        add_seconds (
+            survey, seconds_of (survey->self, survey->rival, (struct range){at, at + step}), buffered, reservation);
 }
 
 static void add_use (const struct survey *survey, struct range buckets, bool buffered)
@@ -354,6 +371,48 @@ static void add_unassigned (const struct survey *survey)
     }
 }
 
+struct event_survey {
+    const struct survey *survey;
+    struct range seconds; /* that can matter */
+    uint32_t unit;
+};
+
+/* An event without a unit may need any of them. */
+static bool event_has_unit (struct service_call *call, const struct resource_event *event, uint32_t unit)
+{
+    size_t mark = call->arena->used;
+    struct unit_booking booking;
+    units_booking_load (call, &event->reservation, &booking);
+    bool has = booking.stays_count == 0;
+    for (size_t s = 0; s < booking.stays_count; s++)
+        for (size_t p = 0; p < booking.stays[s].places_count; p++) {
+            const struct units_occupant stay = units_occupant_of (&event->reservation, &booking.stays[s], p);
+            has = has || stay.units.count == 0 || has_unit (&stay.units, unit);
+        }
+    call->arena->used = mark;
+    return has;
+}
+
+static void add_event (void *argument, struct resource_event event)
+{
+    const struct event_survey *asked = argument;
+    if (range_overlaps (event.seconds, asked->seconds) &&
+        (id_is_zero (&event.reservation) || !is_demand (asked->survey, event.reservation.b)) &&
+        (asked->unit == RESOURCE_WHOLE || event_has_unit (asked->survey->self->call, &event, asked->unit)))
+        add_seconds (asked->survey, event.seconds, true, &event.reservation);
+}
+
+/* Among the offers of one stock, a portal's event counts by its days. */
+static void add_events (const struct survey *survey, uint32_t unit)
+{
+    const struct resource_side *own = &survey->self->own, *rival = survey->rival;
+    if (!offer_is_by_day (&rival->head) || rival->former != NULL || id_equal (&own->head.offer, &rival->head.offer) ||
+        taken_by_both (&own->head, &rival->head) != NULL)
+        return;
+    struct event_survey asked = {survey, with_buffers (own, seconds_of (survey->self, own, survey->own), rival), unit};
+    resource_events_each (survey->self->call, &rival->head.offer, add_event, &asked);
+}
+
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
 {
     size_t mark = self->call->arena->used;
@@ -368,6 +427,7 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
         struct survey survey = {
             self, rival->side, buckets, translate (self, &self->own, buckets, rival->side, true), NULL};
         survey.taken = taken;
+        add_events (&survey, rival->unit);
         if (survey.theirs.begin >= survey.theirs.end)
             continue;
         if (rival->side->former != NULL) {
