@@ -126,9 +126,11 @@ static void check_reservation (struct calls_world *world, const struct calls_cal
 {
     if (calls_name_in (call->reply.reason, "PART_FAILED GIVE_WAY") && call->reply.status != STATUS_OK)
         return; /* the leader was lost, or would try again */
+    /* A shard's NOT_PAID, which such a quote skips, can also change which of two other faults is named. */
     if (call->method->request == &reserve_move_request_type &&
         ((const struct reserve_move_request *) call->request)->as_if_paid &&
-        strcmp (call->reply.reason, "NOT_PAID") == 0)
+        (strcmp (call->reply.reason, "NOT_PAID") == 0 ||
+            (call->reply.status != STATUS_OK && quote->reply.status != STATUS_OK)))
         return;
     if (quote->reply.status != STATUS_OK || call->reply.status != STATUS_OK) {
         if (!is_same_refusal (&quote->reply, &call->reply))
