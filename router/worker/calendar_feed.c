@@ -14,6 +14,7 @@
 #include "router/worker/calendar_rule.h"
 #include "schemas/formats/date.h"
 #include "schemas/runtime/checksum.h"
+#include "schemas/zone/zone_file.h"
 
 #define LINE_SIZE 16384   /* of an unfolded line; the rest of a longer one is not read */
 #define PROPERTY_LEN 2047 /* the same for a line that is passed to libical */
@@ -189,12 +190,53 @@ static uint64_t uid_hash (icalcomponent *event)
     return uid != NULL ? checksum64 (0, bytes_text (uid)) : 0;
 }
 
+static const char *zone_name (icalcomponent *event, icalproperty_kind kind)
+{
+    icalproperty *property = icalcomponent_get_first_property (event, kind);
+    if (property == NULL)
+        property = icalcomponent_get_first_property (event, ICAL_DTSTART_PROPERTY);
+    const icalparameter *zone = icalproperty_get_first_parameter (property, ICAL_TZID_PARAMETER);
+    return zone != NULL ? icalparameter_get_tzid (zone) : NULL;
+}
+
+/* False if tzdata has no such zone. A time that the clocks skip has the offset before the gap (RFC 5545, 3.3.5). */
+static bool convert_to_utc (const char *name, int64_t day, int64_t minute, uint64_t *time_ms)
+{
+    struct zone_room room;
+    struct time_zone zone;
+    int64_t local_s = day * DAY_S + minute * 60, times[2];
+    if (name[0] == '\0' || day < 1 || day >= SERIES_DAYS || zone_file_read (name, local_s, &room, &zone) != NULL)
+        return false;
+    if (zone_times (&zone, local_s, times) == 0)
+        times[0] = local_s - zone_offset (&zone, local_s - DAY_S);
+    *time_ms = (uint64_t) times[0] * 1000;
+    return true;
+}
+
+/* Runs last, so that only the events that are kept read a zone's file. */
+static void apply_zones (struct calendar_feed *feed)
+{
+    for (size_t i = 0; i < feed->count; i++) {
+        struct maitred_portal_event *event = &feed->events[i];
+        if (!event->has_start_minute && !event->has_end_minute)
+            continue;
+        if (!event->has_start_ms &&
+            convert_to_utc (feed->texts[i].zones[0], event->arrival, event->start_minute, &event->start_ms))
+            event->has_start_ms = event->has_start_minute = true;
+        if (!event->has_end_ms &&
+            convert_to_utc (feed->texts[i].zones[1], event->departure, event->end_minute, &event->end_ms))
+            event->has_end_ms = event->has_end_minute = true;
+    }
+}
+
 static void put_event (struct calendar_feed *feed, size_t at, icalcomponent *event, const struct moment period[2])
 {
     struct calendar_feed_texts *texts = &feed->texts[at];
     const icalproperty *transp = icalcomponent_get_first_property (event, ICAL_TRANSP_PROPERTY);
     bool transparent = transp != NULL && icalproperty_get_transp (transp) == ICAL_TRANSP_TRANSPARENT;
     bool tentative = icalcomponent_get_status (event) == ICAL_STATUS_TENTATIVE;
+    (void) copy_text (zone_name (event, ICAL_DTSTART_PROPERTY), texts->zones[0], sizeof texts->zones[0]);
+    (void) copy_text (zone_name (event, ICAL_DTEND_PROPERTY), texts->zones[1], sizeof texts->zones[1]);
     feed->events[at] = (struct maitred_portal_event){
         .uid = copy_uid (icalcomponent_get_uid (event), texts->uid, sizeof texts->uid),
         .summary = copy_text (icalcomponent_get_summary (event), texts->summary, sizeof texts->summary),
@@ -475,6 +517,7 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
             "repetitions beyond the limit of 400 events are left out from %F on; only earlier nights are freed",
             gmtime_r (&(time_t){reading.cut_day * DAY_S}, &(struct tm){0}));
     }
+    apply_zones (feed);
     if (problem == NULL)
         return;
     feed->count = feed->skipped = 0;

@@ -22,6 +22,7 @@ struct calendar_feed {
     uint32_t complete_until; /* if only the farthest repetitions are left out, a day before them in any zone; else 0 */
     struct maitred_portal_event events[CALENDAR_FEED_EVENTS_MAX];
     struct calendar_feed_texts {
+        char zones[2][65]; /* the TZID of its start and end, or empty */
         char uid[201], summary[61], description[201];
     } texts[CALENDAR_FEED_EVENTS_MAX];
 };

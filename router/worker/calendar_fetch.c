@@ -130,6 +130,10 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
         fetch->feed.complete_until = 0;
         for (size_t i = 0; i < fetch->feed.count; i++) {
             struct maitred_portal_event *event = &fetch->feed.events[i];
+            event->start_ms = event->has_start_minute ? 0 : event->start_ms;
+            event->end_ms = event->has_end_minute ? 0 : event->end_ms;
+            event->has_start_ms = event->start_ms > 0;
+            event->has_end_ms = event->end_ms > 0;
             event->has_start_minute = event->has_end_minute = false;
             event->start_minute = event->end_minute = 0;
             if (version == 3)

@@ -236,6 +236,8 @@ static void test_inventory__a_portals_event_takes_its_own_hours (void **state)
     assert_int_equal (at_desk (&waiting).stage, RESERVE_STAGE_HELD);
     assert_int_equal (conflicts ().conflicts_count, 1);
     assert_int_equal (conflicts ().conflicts->starts_ms, second_at (TUESDAY, 19) * 1000);
+    assert_ok (take_with (&hall, "K", (struct resource_use){.day_period = {480, 960}}));
+    SOLD_OUT (hourly, hour_at (TUESDAY, 21));
     assert_changes (import (&listing, NULL, 0), 0, 0, 1, 0);
     (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
 }
@@ -259,6 +261,21 @@ static void test_inventory__a_portals_event_in_utc_takes_only_its_hall (void **s
     assert_int_equal (conflicts ().conflicts_count, 0);
     assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){listing}));
     (void) book (&bob, &west, hour_at (TUESDAY, 25), 1);
+}
+
+static void test_inventory__an_events_zone_moves_a_hire_but_no_night (void **state)
+{
+    (void) state;
+    struct portal_event in_new_york = party_at (19, 22);
+    in_new_york.has_start_ms = in_new_york.has_end_ms = true;
+    in_new_york.start_ms = second_at (TUESDAY, 25) * 1000;
+    in_new_york.end_ms = second_at (TUESDAY, 28) * 1000;
+    for (int is_hall = 0; is_hall < 2; is_hall++) {
+        const struct id offer = venue (is_hall ? OFFER_KIND_HALL : OFFER_KIND_ROOM, 1440, 1);
+        const struct id listing = connect_portal (&offer, NULL);
+        assert_changes (IMPORT (&listing, in_new_york), 1, 0, 0, 0);
+        SOLD_OUT (offer, is_hall ? TUESDAY + 1 : TUESDAY);
+    }
 }
 
 static void test_inventory__a_house_for_two_parties_gets_a_warning (void **state)
@@ -285,6 +302,7 @@ int main (void)
         TEST (kept_hours_go_along_to_another_unit_or_resource, setup),
         TEST (a_portals_event_takes_its_own_hours, setup),
         TEST (a_portals_event_in_utc_takes_only_its_hall, setup),
+        TEST (an_events_zone_moves_a_hire_but_no_night, setup),
         TEST (a_house_for_two_parties_gets_a_warning, setup),
         TEST (a_sold_session_is_not_overlapped, setup),
         TEST (a_waiter_outlasts_their_rate_plan, setup),

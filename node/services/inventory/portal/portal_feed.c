@@ -114,6 +114,7 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
     struct service_call *call = portal->call;
     const struct time_zone *zone = days_zone (call, &portal->calendar.provider);
     const uint64_t handover = handover_minute (portal);
+    const bool by_day = offer_is_by_day (&portal->head);
     bool blank = request->events_count == 0 && request->skipped == 0;
     struct portal_feed feed = {.periods = service_alloc (call, PORTAL_PERIODS_MAX * sizeof *feed.periods),
         .complete = !request->has_error,
@@ -124,15 +125,17 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
         .partners = service_zero (call, PORTAL_STAYS_MAX * sizeof (const struct portal_period *))};
     for (size_t i = 0; i < request->events_count; i++) {
         const struct portal_event *event = &request->events[i];
+        bool converts_end = event->has_end_ms && (by_day || !event->has_end_minute);
         struct portal_period period = {.uid = event->has_uid ? checksum64 (0, event->uid) | 1 : 0,
-            .arrival = day_of (zone, event->has_start_ms, event->start_ms, event->arrival),
-            .departure = day_of (zone, event->has_end_ms, event->end_ms, event->departure),
+            .arrival = day_of (
+                zone, event->has_start_ms && (by_day || !event->has_start_minute), event->start_ms, event->arrival),
+            .departure = day_of (zone, converts_end, event->end_ms, event->departure),
             .note = event->description};
         uint64_t minute =
-            event->has_end_ms ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
+            converts_end ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
         period.departure += minute > handover && period.departure < DAY_NUMBER_MAX;
         period.departure = amount_max (period.departure, period.arrival + 1);
-        if (offer_is_by_day (&portal->head) && call->rules >= RULES_5)
+        if (by_day && call->rules >= RULES_5)
             period.seconds = seconds_of (zone, event);
         period.claim = claim_of (event, period.departure - period.arrival);
         if (!is_our_event (portal, event->uid) && !is_listed (&feed, &period))

@@ -393,12 +393,24 @@ static bool event_has_unit (struct service_call *call, const struct resource_eve
     return has;
 }
 
+static bool event_keeps (struct service_call *call, const struct resource_event *event, const struct former_use *former)
+{
+    const struct range lasts = {
+        amount_less (event->seconds.begin / ZONE_DAY_S, 1), event->seconds.end / ZONE_DAY_S + 2};
+    for (struct resource_kept row = {0}; resource_kept_next (call, former, lasts, &row);)
+        if (id_equal (&row.reservation, &event->reservation))
+            return true;
+    return false;
+}
+
 static void add_event (void *argument, struct resource_event event)
 {
     const struct event_survey *asked = argument;
-    if (range_overlaps (event.seconds, asked->seconds) &&
+    const struct former_use *former = asked->survey->rival->former;
+    struct service_call *call = asked->survey->self->call;
+    if (range_overlaps (event.seconds, asked->seconds) && (former == NULL || event_keeps (call, &event, former)) &&
         (id_is_zero (&event.reservation) || !is_demand (asked->survey, event.reservation.b)) &&
-        (asked->unit == RESOURCE_WHOLE || event_has_unit (asked->survey->self->call, &event, asked->unit)))
+        (asked->unit == RESOURCE_WHOLE || event_has_unit (call, &event, asked->unit)))
         add_seconds (asked->survey, event.seconds, true, &event.reservation);
 }
 
@@ -406,7 +418,7 @@ static void add_event (void *argument, struct resource_event event)
 static void add_events (const struct survey *survey, uint32_t unit)
 {
     const struct resource_side *own = &survey->self->own, *rival = survey->rival;
-    if (!offer_is_by_day (&rival->head) || rival->former != NULL || id_equal (&own->head.offer, &rival->head.offer) ||
+    if (!offer_is_by_day (&rival->head) || id_equal (&own->head.offer, &rival->head.offer) ||
         taken_by_both (&own->head, &rival->head) != NULL)
         return;
     struct event_survey asked = {survey, with_buffers (own, seconds_of (survey->self, own, survey->own), rival), unit};
