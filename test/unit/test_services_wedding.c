@@ -7,6 +7,8 @@
 
 #include <cmocka.h>
 
+#include "node/services/base/keys.h"
+#include "schemas/generated/business.h"
 #include "test/support/venue_rig.h"
 
 #define DAY_MS UINT64_C (86400000)
@@ -267,6 +269,18 @@ static void test_wedding__each_business_keeps_the_guest_for_its_own_period (void
     assert_false (seen_by (&drummer, &id).has_contact);
     assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &drummer, &(struct privacy_request){.about = id}));
     assert_true (seen_by (&host, &id).has_contact && seen_by (&host, &id).has_guests);
+    struct delete_provider_reply deletion = {0};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_SUSPEND, &admin, &(struct suspend_request){.provider = quartet}));
+    for (int i = 0; i < 100 && deletion.stage != DELETION_STAGE_DONE; i++) {
+        assert_ok (
+            world_call (w, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, &admin, &(struct delete_provider_request){quartet}));
+        world_reply (w, &delete_provider_reply_type, &deletion);
+    }
+    const struct key key = key_entity (TABLE_RESERVATION, &id);
+    struct bytes stored;
+    assert_true (state_get (&w->state, key_of (&key), &stored));
+    for (size_t at = 0; at + ID_SIZE <= stored.len; at++)
+        assert_memory_not_equal (stored.data + at, quartet.b, ID_SIZE);
     pass_days (TUESDAY + 35);
     assert_false (seen_by (&admin, &id).has_contact || seen_by (&host, &id).has_guests);
 }

@@ -92,7 +92,7 @@ static bool is_on_side (struct service_call *call, struct business_side side, co
 static bool keep_value (
     struct service_call *call, struct business_side side, const struct codec_field *field, void *value)
 {
-    static const char *const names[] = {"provider", "offer", "calendar", "to", "note_for"};
+    static const char *const names[] = {"provider", "offer", "calendar", "to", "note_for", "forgotten_by"};
     for (size_t i = 0; field->kind == CODEC_ID && i < sizeof names / sizeof *names; i++)
         if (strcmp (field->name, names[i]) == 0)
             return is_on_side (call, side, value);
