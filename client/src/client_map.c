@@ -85,7 +85,10 @@ struct client_node *client_map_choose (struct maitre *client, const struct call 
      * answered at all. But not for ever: what a doubted one was asked, or its answer, may have been lost. */
     if (call->failures % DOUBTED_RARELY == DOUBTED_RARELY - 1)
         node = in_turn (client, &client->next_doubted, avoid, true);
-    uint32_t shard = client_map_shard (client, call);
+    /* Each node counts wrong passwords by itself, so these all go to the one that looks up their address. */
+    bool by_email = client->map.shard_count > 0 && call->method != NULL &&
+                    call->method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL;
+    uint32_t shard = by_email ? 0 : client_map_shard (client, call);
     if (node == NULL && shard != UINT32_MAX && client->map.leaders[shard] != 0) {
         uint32_t leader = client->map.leaders[shard] - 1u;
         if (leader != avoid && client->nodes[leader].up && !client->nodes[leader].left &&

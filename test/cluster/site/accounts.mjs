@@ -72,7 +72,7 @@ task ("N3: a login that looks like an address keeps working and blocks nobody, a
   const owner = await withAddress (email, { confirmed: true });
   assert.deepEqual ([await byEmail (email), await byEmail (email, other)], [owner.login, email]);
   let reason = "BAD_CREDENTIALS";
-  for (let i = 0; i < 60 && reason === "BAD_CREDENTIALS"; i++) reason = await byEmail (email + "\t".repeat (i), `guess ${i}`);
+  for (let i = 0; i < 20 && reason === "BAD_CREDENTIALS"; i++) reason = await byEmail (email + "\t".repeat (i), `guess ${i}`);
   assert.equal (reason, "TOO_MANY_ATTEMPTS");
 });
 
