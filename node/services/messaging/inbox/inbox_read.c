@@ -75,7 +75,9 @@ static bool describe_message (struct service_call *call, struct inbox_row row, s
         return false;
     item->has_conversation = true;
     item->conversation = row.subject;
-    item->name = latest.has_business ? latest.business : message_booking_guest (call, &conversation, &(struct id){{0}});
+    bool is_own = latest.has_parties; /* only the writer's copy has them */
+    item->name = latest.has_business && !is_own ? latest.business
+                                                : message_booking_guest (call, &conversation, &(struct id){{0}});
     item->login = latest.login;
     item->text = beginning_of (latest.text);
     return true;

@@ -52,6 +52,7 @@ export function NeedsYou({ brief = false, without }: { brief?: boolean; without?
   const { data } = useContext(InboxContext);
   const items = data?.items.filter(({ kind }) => kind !== without) ?? [];
   const shown = brief ? items.slice(0, BRIEF_ROWS) : items;
+  const rest = `${items.length - shown.length}${data?.more ? "+" : ""}`;
   if (items.length === 0) return null;
   return (
     <section class="needs-you no-print" aria-label={t("Needs you")}>
@@ -62,7 +63,7 @@ export function NeedsYou({ brief = false, without }: { brief?: boolean; without?
         ))}
       </ul>
       {shown.length < items.length ? (
-        <a href={staffUrl(provider, "/messages")}>{t("{count} more", { count: items.length - shown.length })}</a>
+        <a href={staffUrl(provider, "/messages")}>{t("{count} more", { count: rest })}</a>
       ) : (
         data?.more && <p>{t("More will appear when these are done.")}</p>
       )}
