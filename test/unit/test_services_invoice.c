@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "node/services/accounts/auth/auth_id.h"
 #include "node/services/billing/invoice/invoice.h"
 #include "test/support/books_rig.h"
 
@@ -395,6 +396,35 @@ static void test_invoice__lists_by_dates_and_numbers (void **state)
     assert_refused (world_read (w, METHOD_NUMBER_INVOICE_LIST, &alice, &request), STATUS_INVALID_ARGUMENT, "BAD_RANGE");
 }
 
+static void test_invoice__is_exported_after_groups_on_pages_of_any_size (void **state)
+{
+    (void) state;
+    struct bytes login = BYTES_LITERAL ("alice");
+    uint8_t cursor[PAGE_TOKEN_LEN_MAX];
+    alice.id = auth_user_id (login);
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    const struct groups_add_request add = {.provider = hotel, .group = login, .logins = &login, .logins_count = 1};
+    (void) issue (&stay);
+    assert_int_equal (world_call (w, METHOD_NUMBER_GROUPS_ADD, &desk, &add), STATUS_OK);
+    world_member (w, &hotel, &alice, MEMBER_ROLE_KITCHEN);
+    for (uint64_t size = 1; size <= 4; size++) {
+        struct export_request request = {.has_page_size = true, .page_size = size};
+        size_t found = 0;
+        for (int page = 0; page == 0 || request.has_page_token; page++) {
+            struct export_reply reply;
+            assert_true (page < 10);
+            assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_EXPORT, &alice, &request), STATUS_OK);
+            world_reply (w, &export_reply_type, &reply);
+            found += reply.invoices_count + reply.groups_count;
+            request.has_page_token = reply.has_page_token;
+            if (reply.has_page_token)
+                request.page_token =
+                    bytes_of (memcpy (cursor, reply.page_token.data, reply.page_token.len), reply.page_token.len);
+        }
+        assert_int_equal (found, 2);
+    }
+}
+
 static void test_invoice__is_exported_and_outlives_erasure (void **state)
 {
     (void) state;
@@ -550,6 +580,7 @@ int main (void)
         TEST (test_invoice__is_replaced_after_a_refund_by_one_that_deducts_it),
         TEST (test_invoice__lists_by_dates_and_numbers),
         TEST (test_invoice__is_exported_and_outlives_erasure),
+        TEST (test_invoice__is_exported_after_groups_on_pages_of_any_size),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

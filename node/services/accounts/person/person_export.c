@@ -27,11 +27,22 @@ struct export
     size_t scanned; /* messages of one page */
 };
 
+_Static_assert(EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_INVOICES_COUNT_MAX, "a page may have only invoices");
+_Static_assert(EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_GROUPS_COUNT_MAX, "or only groups");
+
+/* A membership and its groups come together, so a page can be over its limit by one. */
+static bool has_room (struct export *export, size_t bytes)
+{
+    size_t count = export->reply.rows_count + export->reply.invoices_count + export->reply.groups_count;
+    return count < EXPORT_REPLY_ROWS_COUNT_MAX && count < export->page.limit &&
+           service_page_room (&export->page, count, bytes);
+}
+
 /* Takes the row that was read since `before`, if the page has room for it. */
 static bool take (struct service_call *call, struct export *export, uint64_t what, size_t before)
 {
     size_t count = export->reply.rows_count;
-    if (count == EXPORT_REPLY_ROWS_COUNT_MAX || !service_page_room (&export->page, count, call->arena->used - before))
+    if (!has_room (export, call->arena->used - before))
         return false;
     export->reply.rows[count].what = what;
     export->reply.rows_count++;
@@ -151,9 +162,7 @@ static enum service_row member_row (struct service_call *call, void *argument, c
     struct export_reply *reply = &export->reply;
     struct group_customer customer = group_load (call, id, &export->person);
     bool is_member = row->has_membership, is_listed = customer.groups_count > 0;
-    if ((is_listed && (reply->groups_count == EXPORT_REPLY_GROUPS_COUNT_MAX ||
-                          !service_page_room (
-                              &export->page, reply->rows_count + reply->groups_count, GROUP_CUSTOMER_ENCODED_MAX))) ||
+    if ((is_listed && !has_room (export, GROUP_CUSTOMER_ENCODED_MAX)) ||
         (is_member && !take (call, export, EXPORT_WHAT_MEMBERSHIP, before)))
         return SERVICE_ROW_FULL;
     if (is_listed) {
@@ -265,7 +274,7 @@ static bool read_invoices (struct service_call *call, struct export *export)
     struct invoice_ref ref = {export->place.after, export->place.number};
     reply->invoices = service_alloc (call, (EXPORT_REPLY_INVOICES_COUNT_MAX + 1) * sizeof *reply->invoices);
     while (invoice_next_of (call, &export->person, &ref)) {
-        size_t before = call->arena->used, count = reply->rows_count + reply->invoices_count + reply->groups_count;
+        size_t before = call->arena->used;
         struct invoice *invoice = &reply->invoices[reply->invoices_count];
         if (!invoice_load (call, &ref, invoice)) {
             service_damage (call);
@@ -274,8 +283,7 @@ static bool read_invoices (struct service_call *call, struct export *export)
         if (!id_equal (&invoice->customer, &export->person))
             return true; /* the id is that of a booking */
         invoice_show_mails (call, invoice);
-        if (count == EXPORT_REPLY_INVOICES_COUNT_MAX ||
-            !service_page_room (&export->page, count, call->arena->used - before))
+        if (!has_room (export, call->arena->used - before))
             return false;
         reply->has_invoices = true;
         reply->invoices_count++;
