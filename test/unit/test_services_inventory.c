@@ -238,6 +238,7 @@ static void test_inventory__a_portals_event_takes_its_own_hours (void **state)
     assert_int_equal (conflicts ().conflicts->starts_ms, second_at (TUESDAY, 19) * 1000);
     assert_ok (take_with (&hall, "K", (struct resource_use){.day_period = {480, 960}}));
     SOLD_OUT (hourly, hour_at (TUESDAY, 21));
+    assert_refused (take_with (&hall, "H", (struct resource_use){.day_period = {480, 960}}), REFUSED, "RESOURCE_CLASH");
     assert_changes (import (&listing, NULL, 0), 0, 0, 1, 0);
     (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
 }

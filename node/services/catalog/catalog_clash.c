@@ -101,6 +101,23 @@ static void check_kept_hours (struct check *check, const struct id *reservation,
     own->use = present;
 }
 
+/* They must be free at the times of a portal's event too, which count as the hours of its first day. */
+static void check_event (void *argument, struct resource_event event)
+{
+    struct check *check = argument;
+    struct resources *usual = check->resources, timed = *usual;
+    uint64_t from = schedule_minute (timed.zone, event.seconds.begin), day = from / SCHEDULE_DAY_MINUTES;
+    if (id_is_zero (&event.reservation))
+        return;
+    timed.demand = &(struct units_demand){.reservation = event.reservation};
+    timed.own.use.has_day_period = true;
+    timed.own.use.day_period = (struct opening_period){.from_minute = from % SCHEDULE_DAY_MINUTES,
+        .to_minute = amount_less (schedule_minute (timed.zone, event.seconds.end), day * SCHEDULE_DAY_MINUTES)};
+    check->resources = &timed;
+    check_buckets (check, RESOURCE_WHOLE, (struct range){day, day + 1});
+    check->resources = usual;
+}
+
 static void check_reservation (struct service_call *call, struct check *check, const struct id *id)
 {
     size_t mark = call->arena->used;
@@ -188,6 +205,8 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
             check.times = service_alloc (call, TIMES_MAX * sizeof *check.times);
         for (size_t i = 0; i < coming->count; i++)
             check_reservation (draft, &check, &coming->ids[i]);
+        if (plan != NULL && offer_is_by_day (&head))
+            resource_events_each (draft, &head.offer, check_event, &check);
         if (check.times != NULL && check.count <= TIMES_MAX)
             check_distances (&check);
         if (with_sessions)
