@@ -101,7 +101,10 @@ static enum status make_request_id (struct maitre *client, const struct call_sta
 {
     const struct method *method = start->method;
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
-    if (!write && method->route == ROUTE_NONE)
+    /* A node writes for these, and after a pause of the machines needs the id's time to confirm its clock. */
+    bool by_email =
+        method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL || method->number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL;
+    if (!write && !by_email && method->route == ROUTE_NONE)
         return STATUS_OK;
     uint32_t hash = 0;
     if (method->route != ROUTE_NONE) {

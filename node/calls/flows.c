@@ -2,10 +2,12 @@
 #include <string.h>
 
 #include "node/calls/flows_internal.h"
+#include "node/shard/witness.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define REQUEST_BYTES_MAX REGISTER_IDENTITY_REQUEST_ENCODED_MAX /* the largest */
+#define CLOCKS_AGREE_MS 60000
 #define OPTIONAL_PATIENCE_MS 1000
 
 static void fail (struct flow *flow, struct call *call, const struct route_answer *answer)
@@ -79,10 +81,13 @@ static void send_own (struct flow *flow, uint32_t number, const void *request, b
         call->started = true;
     } else if (method->class == METHOD_WRITE) {
         if (id_time_ms (&call->request_id) == 0) /* a local method needs none */
-            call->request_id = own->request_id;
+            call->request_id = witness_deny (own->request_id);
         /* With an id that the client can derive, call.Outcome would tell it which login an address has. */
         const struct id *from = number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD ? &own->request_id : &call->request_id;
         own->request_id = id_make (id_time_ms (from), hash, checksum64 (number, id_bytes (from)));
+        if (witness_is_denied (&call->request_id) ||
+            id_time_ms (&own->request_id) > id_time_ms (&call->request_id) + CLOCKS_AGREE_MS)
+            own->request_id = witness_deny (own->request_id);
     }
     flow->waiting = true;
     call_route (flow->calls, own, bytes_of (body, len), 0);

@@ -22,6 +22,7 @@
 
 #include "node/calls/lookups_internal.h"
 #include "node/services/accounts/auth/auth_id.h"
+#include "node/shard/witness.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
@@ -528,8 +529,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     if (is_probe || lookup->check == CHECK_EXPORT || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME)
         own->principal = call->principal;
     if (lookup->check == CHECK_EXPORT) /* not derived from the caller's, which would replay an earlier record */
-        own->request_id =
-            id_make (id_time_ms (&own->request_id), question->hash, calls->core->now_us ^ lookup->call << 24);
+        own->request_id = witness_deny (id_make (
+            id_time_ms (&own->request_id), question->hash, checksum64 (lookup->call, id_bytes (&own->request_id))));
     else if (own->write)
         own->request_id = is_probe && !is_trial ? call->request_id : step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);

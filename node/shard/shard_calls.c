@@ -4,6 +4,7 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_internal.h"
+#include "node/shard/witness.h"
 
 /* ---- replies ---- */
 
@@ -224,8 +225,8 @@ enum status shard_calls_propose (
     size_t size = logged_body.len + call->prepared.len + 256;
     uint8_t *payload = output_alloc (&self->output, size);
     size_t len = 0;
-    /* The ids that nodes make cannot confirm the nodes' clocks. A node records an export in its caller's name. */
-    bool is_witness = !shard_is_nodes_own (&call->principal) && call->method->number != METHOD_NUMBER_PRIVACY_RECORD;
+    /* The ids that nodes make cannot confirm the nodes' clocks. */
+    bool is_witness = !shard_is_nodes_own (&call->principal) && !witness_is_denied (&call->request_id);
     if (is_witness && !log_time_called (&self->log_time, id_time_ms (&call->request_id), OUTCOMES_AHEAD_MS_MAX,
                           self->now_ms, self->wall_median_ms)) {
         shard_calls_refuse_not_leader (self, call->token); /* soon it is known who is right */

@@ -114,6 +114,7 @@ void observer_log_synced (const struct fleet_node *node);
 
 /* ---- observer_time.c */
 void observer_step_slept (struct observed_replica *replica, const struct shard_event *event);
+void observer_note_caller (uint64_t time_ms); /* of a client whose clock may be wrong */
 void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uint64_t wall_median_ms);
 
 #endif

@@ -1,7 +1,7 @@
 /* Between two entries, a replica's log time passes as its own clock does, whatever wall clocks and elections do (X4, X5).
  *
  * It may be slewed by a tenth of the time since the last entry; this check allows a quarter. It may step forward once,
- * to the true time at most, after the machines have stood still or a clock was wrong.
+ * to the true time or a client's at most, after the machines have stood still or a clock was wrong.
  */
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/shard/shard_internal.h"
@@ -9,6 +9,14 @@
 
 #define SLACK_MS 250
 #define ESTIMATE_MS 1250 /* by which a node may overestimate the other clocks */
+
+static uint64_t callers_ahead_ms;
+
+void observer_note_caller (uint64_t time_ms)
+{
+    if (time_ms > os_true_wall_ms () + callers_ahead_ms)
+        callers_ahead_ms = time_ms - os_true_wall_ms ();
+}
 
 void observer_step_slept (struct observed_replica *replica, const struct shard_event *event)
 {
@@ -37,9 +45,9 @@ void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uin
         return;
     uint64_t expected_ms = before.log_time_ms + now_ms - before.clock_ms + now.slept_ms - before.slept_ms;
     uint64_t slack_ms = SLACK_MS + (now_ms - sim_min (now_ms, before.anchor_ms)) / 4;
-    bool may_step =
-        (os.frozen_ms + os.suspended_ms != 0 || sim_has (SIM_CLOCK | SIM_CLOCKS)) &&
-        now.log_time_ms <= os_true_wall_ms () + (sim_has (SIM_CLOCKS) ? OUTCOMES_AHEAD_MS_MAX : ESTIMATE_MS);
+    bool may_step = (os.frozen_ms + os.suspended_ms != 0 || sim_has (SIM_CLOCK | SIM_CLOCKS)) &&
+                    now.log_time_ms <= os_true_wall_ms () + callers_ahead_ms +
+                                           (sim_has (SIM_CLOCKS) ? OUTCOMES_AHEAD_MS_MAX : ESTIMATE_MS);
     if (now.log_time_ms > expected_ms + slack_ms && !may_step)
         sim_fail ("shard %u: log time jumps %" PRIu64 " ms ahead on node %u (X4)", replica->shard,
             now.log_time_ms - expected_ms, replica->node->number);

@@ -77,6 +77,7 @@ static struct sent *keep (const struct calls_call *call)
     maitre_assert (status == STATUS_OK);
     uint32_t shard = method->class == METHOD_SYSTEM_WRITE ? 0 : placement_shard (hash, CALLS_SHARDS);
     latest->call.request_id = id_make (history_time_ms (shard), hash, sim_random_next (&simulation.random));
+    observer_note_caller (id_time_ms (&latest->call.request_id));
     calls_note_favours (world, &latest->call); /* other shards take their parts before its own entry */
     return latest;
 }
