@@ -2,14 +2,14 @@
 //
 //   http_booking.mjs providers FILE     makes 1,000 providers with one offer each, as `maitre bench reserve` does,
 //                                       and writes the offers' ids to FILE
-//   http_booking.mjs booked FILE SLOT   checks that this slot of every offer was booked once, with its note
+//   http_booking.mjs booked FILE SLOT N checks that the slots from this one on have the N acknowledged bookings
 //   http_booking.mjs event PLACES       makes a prepaid event that guests may book, and prints its offer's id
 //   http_booking.mjs sold OFFER         checks that every confirmed place is paid for, and prints their number
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 
-const PROVIDERS = 1000, AT_ONCE = 50, PRICE_MINOR = 1000, CAPTURE_PATIENCE_MS = 30000;
+const PROVIDERS = 1000, AT_ONCE = 50, CLIENTS = 64, PRICE_MINOR = 1000, CAPTURE_PATIENCE_MS = 30000;
 const { MAITRE_URL: url, MAITRE_TOKEN: token } = process.env;
 
 async function call (path, body) {
@@ -42,10 +42,16 @@ const commands = {
     writeFileSync (file, offers.join ("\n") + "\n");
   },
 
-  async booked (file, slot) {
+  async booked (file, first, acknowledged) {
     const offers = readFileSync (file, "utf8").trim ().split ("\n");
-    await in_batches (offers, async offer => assert.equal ((await availability (offer, slot)).confirmed, 1));
-    const { provider } = await call (`/offers/${offers[0]}`);
+    let stored = 0;
+    for (let slot = 0; slot * PROVIDERS <= Number (acknowledged) + CLIENTS; slot++)
+      for (const { confirmed } of await in_batches (offers, offer => availability (offer, Number (first) + slot))) {
+        assert.ok (confirmed <= 1);
+        stored += confirmed;
+      }
+    assert.ok (stored >= Number (acknowledged), `${stored} of ${acknowledged} bookings are stored`);
+    const { provider } = await call (`/offers/${offers[1]}`); // wrk does not send its first request
     const { reservations } = await call (`/reservations?provider=${provider}&page_size=1`);
     assert.equal (reservations[0].note.length, 100);
   },
