@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "test/support/shard_world.h"
+#include "node/shard/witness.h"
 #include "schemas/generated/privacy.h"
 
 #define HOLD_TTL_MS 5000
@@ -226,7 +227,7 @@ static void test_shard_housekeeping__the_record_of_an_export_confirms_no_clock (
     uint64_t before_ms = shard_world_status (w, leader).log_time_ms;
     struct principal admin = world_admin ();
     w->wall_ms += 3600000;
-    struct id id = id_make (w->wall_ms + w->now_ms, 0, 1);
+    struct id id = witness_deny (id_make (w->wall_ms + w->now_ms, 0, 1));
     shard_world_wait (w, shard_world_call (w, leader, METHOD_NUMBER_PRIVACY_RECORD, &admin, &id,
                              &(struct privacy_record_request){.about = id}));
     assert_in_range (shard_world_status (w, leader).log_time_ms, before_ms, before_ms + 60000);
