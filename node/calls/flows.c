@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "node/calls/flows_internal.h"
-#include "node/shard/witness.h"
+#include "schemas/runtime/witness.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 

@@ -22,7 +22,7 @@
 
 #include "node/calls/lookups_internal.h"
 #include "node/services/accounts/auth/auth_id.h"
-#include "node/shard/witness.h"
+#include "schemas/runtime/witness.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"

@@ -4,7 +4,7 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_internal.h"
-#include "node/shard/witness.h"
+#include "schemas/runtime/witness.h"
 
 /* ---- replies ---- */
 

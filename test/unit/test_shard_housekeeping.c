@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "test/support/shard_world.h"
-#include "node/shard/witness.h"
+#include "schemas/runtime/witness.h"
 #include "schemas/generated/privacy.h"
 
 #define HOLD_TTL_MS 5000

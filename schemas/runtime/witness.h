@@ -1,9 +1,9 @@
-/* Whether the time in a request id is a client's, and so can confirm the nodes' clocks (log_time.h).
+/* Whether the time in a request id is a client's, and so can confirm the nodes' clocks (node/shard/log_time.h).
  *
- * Module: node/shard, pure. A node that calls in a client's name, with a time of its own, marks the id. A client's id
+ * Module: schemas/runtime, pure. A node that calls in a client's name, with a time of its own, marks the id. A client's id
  * that has the mark by chance confirms nothing, and is otherwise treated as usual. */
-#ifndef MAITRED_NODE_SHARD_WITNESS_H
-#define MAITRED_NODE_SHARD_WITNESS_H
+#ifndef MAITRED_SCHEMAS_RUNTIME_WITNESS_H
+#define MAITRED_SCHEMAS_RUNTIME_WITNESS_H
 
 #include "schemas/runtime/ids.h"
 
