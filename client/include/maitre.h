@@ -62,7 +62,7 @@ extern "C" {
 #endif
 
 #define MAITRE_VERSION_MAJOR 0
-#define MAITRE_VERSION_MINOR 5
+#define MAITRE_VERSION_MINOR 6
 #define MAITRE_VERSION_PATCH 0
 
 #define MAITRE_API __attribute__ ((visibility ("default")))

@@ -41,6 +41,10 @@
  *   - what waits for a business is indexed and mailed (messaging/inbox) */
 #define RULES_5 5
 
-#define RULES_NEWEST RULES_5
+/* Release 0.6.0, not frozen yet:
+ *   - a member that is an API key stores whether an operator added it */
+#define RULES_6 6
+
+#define RULES_NEWEST RULES_6
 
 #endif

@@ -3,7 +3,7 @@
 
 MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
-LAST_RELEASE=fe26677 # 0.4.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
+LAST_RELEASE=81f065a7 # 0.5.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
 
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
   libmicrohttpd-dev libcjose-dev libssl-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
