@@ -268,24 +268,16 @@ static bool may_put (struct service_call *call, const struct provider *present)
     return may;
 }
 
-/* The main owner, or an API key that the main owner has made a member. */
-static bool is_main_owner (struct service_call *call, const struct provider *provider)
-{
-    struct member key;
-    return id_equal (&provider->owner, &call->principal.id) ||
-           (rights_is_machine (call) && rights_load_member (call, &provider->provider, &call->principal.id, &key) &&
-               id_equal (&key.added_by, &provider->owner));
-}
-
 /* Callers without a token have the zero id. False after refusing. */
 static bool check_owner (
     struct service_call *call, const struct put_provider_request *request, const struct provider *present)
 {
     bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
-    if (request->has_owner && !kept && present != NULL && present->has_owner && !is_main_owner (call, present) &&
-        !service_is_operator (call)) {
+    if (request->has_owner && !kept && present != NULL && present->has_owner &&
+        !members_may_hand_over (call, present)) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only the main owner and operators name another main owner; ask one of them", "owner");
+            "only the main owner, operators and the API keys that they added name another main owner; ask one of them",
+            "owner");
         return false;
     }
     if (!request->has_owner || !id_is_zero (&request->owner) || kept)
