@@ -221,6 +221,22 @@ static void test_services_alias__a_reset_link_goes_to_the_confirmed_address (voi
     assert_true (link_goes_to ("ida@example.com"));
 }
 
+static void test_services_alias__the_profile_names_the_address_that_gets_the_links (void **state)
+{
+    (void) state;
+    struct get_profile_reply profile;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    save_address ("new@example.com");
+    confirm_address (0);
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_AUTH_GET_PROFILE, &node, &(struct get_profile_request){IDA}), STATUS_OK);
+    world_reply (w, &get_profile_reply_type, &profile);
+    assert_true (bytes_equal (profile.confirmed_email, BYTES_LITERAL ("ida@example.com")));
+}
+
 static void test_services_alias__a_session_without_a_password_redirects_no_link (void **state)
 {
     (void) state;
@@ -249,6 +265,7 @@ int main (void)
         TEST (a_reset_by_an_unconfirmed_address_removes_the_identity),
         TEST (recovery_removes_an_identity_that_a_password_may_have_connected),
         TEST (a_reset_link_goes_to_the_confirmed_address),
+        TEST (the_profile_names_the_address_that_gets_the_links),
         TEST (a_session_without_a_password_redirects_no_link),
         TEST (a_confirmation_outlasts_a_mail_outage),
     };
