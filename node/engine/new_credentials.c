@@ -87,7 +87,7 @@ static size_t word_letters (struct bytes word)
 }
 
 /* zxcvbn knows only English, and rates a word of another language like random letters. This guess also takes some
- * random letters for a word, so only auth.CheckPassword makes it: a person can choose again, and a program cannot. */
+ * random letters for a word, so it is made only on request: a person can choose again, and a program cannot. */
 static bool is_decorated_word (struct bytes password)
 {
     const char *text = (const char *) password.data;
@@ -146,7 +146,7 @@ bool new_credentials_fine (
     struct core *core, const struct method *method, struct bytes body, struct route_answer *refusal)
 {
     struct bytes login, password;
-    bool checks = method->number == METHOD_NUMBER_AUTH_CHECK_PASSWORD;
+    bool checks = method->number == METHOD_NUMBER_AUTH_CHECK_PASSWORD, refuses_words = false;
     arena_reset (&core->arena);
     if (method->number == METHOD_NUMBER_AUTH_REGISTER) {
         struct register_request request;
@@ -178,6 +178,7 @@ bool new_credentials_fine (
         }
         login = request.login;
         password = request.password;
+        refuses_words = request.has_refuse_words && request.refuse_words;
     } else {
         return true;
     }
@@ -186,7 +187,7 @@ bool new_credentials_fine (
             .reason = "BAD_LOGIN",
             .message = "the login has a character that nobody sees, so that it looks like another one; leave it out"};
     else if (((checks || core->config.strong_passwords) && !is_strong (login, password)) ||
-             (checks && is_decorated_word (password)))
+             (refuses_words && is_decorated_word (password)))
         *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
             .reason = "BAD_PASSWORD",
             .message = "this password has fewer than 10 characters or is easy to guess; use several unrelated words"};

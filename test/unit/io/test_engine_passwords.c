@@ -154,12 +154,30 @@ static void test_engine_passwords__guesses_under_one_request_id_count (void **st
     fixture_close (&fixture);
 }
 
-static bool is_strong (const char *login, const char *password)
+static bool passes (struct check_password_request request)
 {
-    struct check_password_request request = {bytes_text (login), bytes_text (password)};
     enum status status = fixture_call (&fixture, 1, METHOD_NUMBER_AUTH_CHECK_PASSWORD, NULL, &request, &reply);
     assert_true (status == STATUS_OK || fixture_reason (&reply, "BAD_PASSWORD"));
     return status == STATUS_OK;
+}
+
+/* As the web site asks. */
+static bool is_strong (const char *login, const char *password)
+{
+    return passes ((struct check_password_request){
+        bytes_text (login), bytes_text (password), .has_refuse_words = true, .refuse_words = true});
+}
+
+static void test_engine_passwords__random_letters_pass_unless_words_are_refused (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    assert_true (passes ((struct check_password_request){BYTES_LITERAL ("ann"), BYTES_LITERAL ("qzuvhxeakwoj")}));
+    assert_false (is_strong ("ann", "qzuvhxeakwoj"));
+    assert_false (passes ((struct check_password_request){BYTES_LITERAL ("ann"), BYTES_LITERAL ("Willkommen1")}));
+    fixture_close (&fixture);
 }
 
 static void test_engine_passwords__a_long_login_is_no_password (void **state)
@@ -239,6 +257,7 @@ int main (void)
         cmocka_unit_test (test_engine_passwords__the_queue_is_bounded_and_says_so),
         cmocka_unit_test (test_engine_passwords__only_what_was_judged_counts),
         cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
+        cmocka_unit_test (test_engine_passwords__random_letters_pass_unless_words_are_refused),
         cmocka_unit_test (test_engine_passwords__a_long_login_is_no_password),
         cmocka_unit_test (test_engine_passwords__one_word_is_weak_in_any_language),
         cmocka_unit_test (test_engine_passwords__all_spellings_of_a_login_share_its_limit),

@@ -59,7 +59,8 @@ export function NewPasswordField({ label, ...props }: Props & { label: string })
 }
 
 /** The site refuses weak passwords even where the API takes them. */
-export const checkPassword = (login: string, password: string) => ask("/v1/password/check", {}, { login, password });
+export const checkPassword = (login: string, password: string) =>
+  ask("/v1/password/check", {}, { login, password, refuse_words: true });
 
 /** The field for a second factor. It appears once `watch` has seen the server ask for one. */
 export function useOtp(always = false) {
