@@ -135,6 +135,25 @@ says() {
   maitre catalog require-factor Fredersdorf --required false
 }
 
+@test "an argument may be given by position and as an option, with the same value" {
+  business sports_club havel
+  sell sport Bowls
+  maitre reserve create "Bowls:$(on 0) 10:00" --for Eve
+  local report
+  report=$(call report occupancy havel "$(on 0)" "$(on 0)")
+  same "$report" "$(call report occupancy havel "$(on 0)" "$(on 0)" --provider havel)"
+  same "$report" "$(call report occupancy --provider=havel havel "$(on 0)" "$(on 0)")"
+  same "$report" "$(call report occupancy --first-day "$(on 0)" havel "$(on 0)" "$(on 0)")"
+  same "$report" "$(call report occupancy havel --first-day "$(on 0)" "$(on 0)")"
+  says 'Eve' reserve get Eve --reservation Eve
+  maitre groups add havel members "$(user_token una >/dev/null && echo una)" --provider havel
+  says 'una' groups list havel --provider havel
+  says 'una' groups list --provider havel havel
+  maitre catalog set-short-name havel --provider havel
+  same havel "$(ask provider.short_name catalog get havel)"
+  run -2 maitre report occupancy havel "$(on 0)" "$(on 0)" --provider spree
+}
+
 @test "slips: a skipped day that matches no date is pointed out" {
   business sports_club Wuhle
   sell sport Darts

@@ -9,6 +9,7 @@
 #include "client/cli/calendars/calendars.h"
 #include "client/cli/cluster/cluster_health.h"
 #include "client/cli/cluster/cluster_stalled.h"
+#include "client/cli/commands/cli_positions.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/connection/connection.h"
@@ -200,56 +201,6 @@ static const struct verb *find_verb (const struct cli *cli, const char *group, i
     return NULL;
 }
 
-/* Takes the word's field off the list; a last field with "..." stays. NULL: no field is left for a plain word. */
-static const char *next_word (const char **words, char name[64])
-{
-    size_t len = strcspn (*words, " ");
-    if (len == 0 || len >= 64)
-        return NULL;
-    snprintf (name, 64, "%.*s", (int) len, *words);
-    if (len > 3 && strcmp (name + len - 3, "...") == 0)
-        name[len - 3] = '\0';
-    else
-        *words += len + ((*words)[len] != '\0');
-    return name;
-}
-
-/* Reads the option at *at, and leaves *at at its last word. Returns its value, or NULL if it has none. */
-static const char *read_option (const struct cli *cli, const struct codec_type *type, int *at, char name[64])
-{
-    const char *word = cli->argv[*at] + 2;
-    size_t len = strcspn (word, "=");
-    snprintf (name, 64, "%.*s", (int) len, word);
-    const struct codec_field *field = json_value_field (type, name);
-    if (word[len] == '=')
-        return word + len + 1;
-    return (field != NULL && field->kind == CODEC_BOOL) || *at + 1 >= cli->argc ? NULL : cli->argv[++*at];
-}
-
-static bool has_option_value (const struct cli *cli, const struct codec_type *type, const struct codec_field *field)
-{
-    char name[64];
-    for (int i = 0; i < cli->argc; i++)
-        if (strncmp (cli->argv[i], "--", 2) == 0 && read_option (cli, type, &i, name) != NULL &&
-            json_value_field (type, name) == field)
-            return true;
-    return false;
-}
-
-/* Like next_word, but passes over the arguments that are given as options. A list takes values from both. */
-static bool next_argument (const struct cli *cli, const struct codec_type *type, const char **words, char name[64])
-{
-    for (const char *before = NULL; before != *words;) {
-        before = *words;
-        if (next_word (words, name) == NULL)
-            break;
-        const struct codec_field *field = json_value_field (type, name);
-        if (field->array || !has_option_value (cli, type, field))
-            return true;
-    }
-    return false;
-}
-
 /* --price "GBP 90.00" is --price-minor 9000 --currency GBP. False: there is no such field, or a complaint in *error. */
 static bool set_price (
     const struct codec_type *type, json_t *request, const char *name, const char *value, struct json_value_error *error)
@@ -347,10 +298,10 @@ static bool read_words (const struct cli *cli, const struct verb *verb, json_t *
     const struct codec_type *type = method_by_number (verb->method)->request;
     const char *words = verb->words;
     for (int i = 0; i < cli->argc; i++) {
-        char name[64];
+        char name[CLI_POSITIONS_NAME_SIZE];
         const char *word = cli->argv[i], *value = word;
         if (strncmp (word, "--", 2) == 0) {
-            value = read_option (cli, type, &i, name);
+            value = cli_positions_option (cli, type, &i, name);
             const struct codec_field *field = json_value_field (type, name);
             if (value == NULL && field != NULL && field->kind != CODEC_BOOL) {
                 cli_complain (CLI_USAGE, "%s needs a value; see --help", word);
@@ -358,9 +309,15 @@ static bool read_words (const struct cli *cli, const struct verb *verb, json_t *
             }
             if (value == NULL)
                 value = field != NULL ? "true" : word;
-        } else if (!next_argument (cli, type, &words, name)) {
-            cli_complain (CLI_USAGE, "%s is one word too many; see maitre %s %s --help", word, verb->group, verb->name);
-            return false;
+        } else {
+            enum cli_position position = cli_positions_word (cli, type, i, &words, name);
+            if (position == CLI_POSITION_REPEATED)
+                continue;
+            if (position == CLI_POSITION_SURPLUS) {
+                cli_complain (
+                    CLI_USAGE, "%s is one word too many; see maitre %s %s --help", word, verb->group, verb->name);
+                return false;
+            }
         }
         if (!set_field (type, request, name, value))
             return false;
