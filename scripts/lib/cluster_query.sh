@@ -32,7 +32,7 @@ option_for_name() {
   elif [[ $said != *'there is no '* ]]; then
     say "$said"
     return 1
-  elif [ "$command" = leader ] && [ "$1" = "${1,,}" ] && where --login "$1" >/dev/null 2>&1; then
+  elif [ "$command" = leader ] && where --login "$1" >/dev/null 2>&1; then
     say "warning: no business or account is named '$1'; this node would lead a new login of that name"
     echo --login
   else

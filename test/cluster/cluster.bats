@@ -73,7 +73,9 @@ same_leader() { local leader; leader=$(cluster leader "$1") && [ "$leader" = "$(
   until_true 2 same_leader business:seaview5 "$provider"
   matches '*taken as a login*' "$(cluster leader seaview5 2>&1)"
   matches 'warning: no business*' "$(cluster leader seaveiw 2>&1)"
-  run -2 cluster leader Seaveiw
+  matches 'warning: no business*' "$(cluster leader Seaveiw 2>&1)"
+  until_true 2 same_leader Newcomer login:Newcomer
+  run -2 cluster kill Seaveiw
   new_provider hotel Seaview1 >/dev/null
   run -1 cluster kill Seaview1
   matches '*may mean several*' "$output"
