@@ -25,7 +25,7 @@
  *
  * Threads. Only one thread at a time may use a handle; different handles share no state. Each handle has a private
  * ZeroMQ context with one I/O thread, which blocks all signals, as do the threads that look up host names. The library
- * installs no signal handler, prints nothing but the warnings of maitre_new_with_warnings, and runs callbacks only
+ * installs no signal handler, writes to none of the program's descriptors unless asked to, and runs callbacks only
  * from inside the caller's own calls.
  *
  * Misuse. A call fails with FAILED_PRECONDITION if the handle is NULL, is in use by another thread or was inherited
@@ -64,9 +64,23 @@ extern "C" {
 #define MAITRE_VERSION_MAJOR 0
 #define MAITRE_VERSION_MINOR 6
 #define MAITRE_VERSION_PATCH 0
+/* The same as one number that grows with every release: 1002003 for 1.2.3. */
+#define MAITRE_HEADER_VERSION (MAITRE_VERSION_MAJOR * 1000000 + MAITRE_VERSION_MINOR * 1000 + MAITRE_VERSION_PATCH)
 
 #define MAITRE_API __attribute__ ((visibility ("default")))
 #define MAITRE_WARN_UNUSED __attribute__ ((warn_unused_result))
+
+/* Returns the version of the library that is running, such as "1.2.3", in static storage. It can differ from that of
+ * the headers with which the program was compiled. */
+MAITRE_API const char *maitre_version (void);
+/* The same, to compare with MAITRE_HEADER_VERSION. */
+MAITRE_API uint32_t maitre_version_number (void);
+
+/* Internal. The library checks the fields of a program that has this symbol more strictly than those of older ones. */
+extern MAITRE_API __attribute__ ((weak)) const uint32_t maitre_header_version;
+#ifndef MAITRE_BUILDING_LIBRARY
+const uint32_t maitre_header_version = MAITRE_HEADER_VERSION;
+#endif
 
 /* ---- basic types */
 
@@ -171,10 +185,9 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_new (
     const struct maitre_options *options, struct maitre **client, struct maitre_error *error);
 
 /* The same, with a stream for warnings about fields that are set only in part, such as a list without its count. Each
- * field gets one line. maitre_new uses stderr. NULL prints nothing, and neither does a handle with a log callback. */
+ * field gets one line. NULL prints nothing, and neither does a handle with a log callback. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_new_with_warnings (
     FILE *warnings, const struct maitre_options *options, struct maitre **client, struct maitre_error *error);
-#define maitre_new(...) maitre_new_with_warnings (stderr, __VA_ARGS__)
 
 /* Completes all calls in flight with CANCELLED, closes the handle and sets *client to NULL. NULL is allowed. It
  * waits up to one second for a node that accepts no data. If it is called inside a callback, or while another thread

@@ -22,6 +22,7 @@ list(TRANSFORM object_targets REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIAB
 
 add_library(maitre_objects OBJECT ${sources} ${schema_sources})
 target_link_libraries(maitre_objects PRIVATE PkgConfig::LIBZMQ PkgConfig::LIBCBOR)
+target_compile_definitions(maitre_objects PRIVATE MAITRE_BUILDING_LIBRARY)
 if(NOT COMMAND maitred_room) # all that it needs, whatever the project around it has set
   set_target_properties(maitre_objects PROPERTIES C_STANDARD 17 C_STANDARD_REQUIRED ON POSITION_INDEPENDENT_CODE ON
     C_VISIBILITY_PRESET hidden UNITY_BUILD OFF)

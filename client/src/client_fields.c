@@ -1,8 +1,9 @@
 /* Fields that a program has set only in part, such as a pointer without its length.
  *
  * `.note = text` and an empty slice {text, 0} are the same in memory, and so are a forgotten count and an empty list.
- * Correct programs pass the latter, so these get a warning. Only a string literal without a length is refused, and not
- * in programs that were compiled with the headers of 0.4.0 or earlier.
+ * Correct programs pass the latter, so these get a warning if the program asks for warnings. Only what looks like a
+ * string literal without a length is refused, and not in programs that were compiled with the headers of 0.4.0 or
+ * earlier.
  */
 #include <link.h>
 
@@ -26,6 +27,12 @@ static bool is_constant (const void *pointer)
 {
     uintptr_t address = (uintptr_t) pointer;
     return dl_iterate_phdr (has_constant, &address) != 0;
+}
+
+/* An empty field of a row ends where it begins, so it points at a separator. A note does not begin with one. */
+static bool is_separator (char c)
+{
+    return c == '\0' || strchr (" \t\r\n,;:|&\"", c) != NULL;
 }
 
 static bool is_first_warning (struct client_observer *observer, const char *type, const char *field)
@@ -58,7 +65,9 @@ const char *client_fields_bytes (struct maitre *client, const char *type, const 
     if (bytes.data == NULL)
         return NULL;
     if (client != NULL && !client->observer.lenient && is_constant (bytes.data))
-        return *(const char *) bytes.data != '\0' ? "has a text but no length; write maitre_text (\"...\")" : NULL;
+        return is_separator (*(const char *) bytes.data)
+                   ? NULL
+                   : "has a text but no length; write maitre_text (\"...\"), or NULL for none";
     client_fields_warn (
         client, type, field, "has a pointer but no length, so it is empty; write maitre_text (text), or NULL for none");
     return NULL;

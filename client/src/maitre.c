@@ -23,6 +23,19 @@ _Static_assert(sizeof (struct maitre_id) == sizeof (struct id), "ids differ");
 #define HANDLE_DESCRIPTORS 9 /* the loop's three, five of ZeroMQ's context and threads, and one connection */
 #define NODE_DESCRIPTORS 3   /* a socket, and both ends of its monitor */
 
+#define VERSION_TEXT(major, minor, patch) #major "." #minor "." #patch
+#define VERSION_OF(major, minor, patch) VERSION_TEXT (major, minor, patch)
+
+const char *maitre_version (void)
+{
+    return VERSION_OF (MAITRE_VERSION_MAJOR, MAITRE_VERSION_MINOR, MAITRE_VERSION_PATCH);
+}
+
+uint32_t maitre_version_number (void)
+{
+    return MAITRE_HEADER_VERSION;
+}
+
 const char *maitre_status_name (enum maitre_status status)
 {
     return status_name ((enum status) status);
@@ -255,13 +268,11 @@ enum maitre_status maitre_new_with_warnings (
     return (enum maitre_status) status;
 }
 
-/* Programs that were compiled with earlier headers call this. They were promised that nothing is written to stderr. */
-#undef maitre_new
 enum maitre_status maitre_new (const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
 {
     enum maitre_status status = maitre_new_with_warnings (NULL, options, out, error);
-    if (status == MAITRE_OK)
-        (*out)->observer.lenient = true;
+    if (status == MAITRE_OK) /* a program of 0.5.0 has no such symbol either, but it calls the other function */
+        (*out)->observer.lenient = &maitre_header_version == NULL;
     return status;
 }
 

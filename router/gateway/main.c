@@ -278,7 +278,7 @@ static void connect_cluster (struct gateway *gateway)
     options.token = ""; /* each request brings its own */
     options.deadline_ms = gateway->options.deadline_ms;
     options.outstanding_max = 65536;
-    if (maitre_new_with_warnings (NULL, &options, &gateway->client, &error) != MAITRE_OK)
+    if (maitre_new (&options, &gateway->client, &error) != MAITRE_OK)
         program_fail ("the cluster:", error.message);
 }
 

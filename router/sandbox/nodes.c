@@ -85,7 +85,7 @@ static bool connect_client (struct sandbox *sandbox)
         .deadline_ms = CALL_MS,
         .backoff_max_ms = 4};
     maitre_destroy (&sandbox->client);
-    return maitre_new_with_warnings (NULL, &options, &sandbox->client, &error) == MAITRE_OK ||
+    return maitre_new (&options, &sandbox->client, &error) == MAITRE_OK ||
            sandbox_fail (sandbox, (enum status) error.status, "%s", error.message);
 }
 

@@ -28,7 +28,7 @@ const char *slots_open (struct wedding *wedding, const char *cluster_file)
     options.token = wedding->token;
     options.deadline_ms = DEADLINE_MS;
     for (; handles.count < HANDLES; handles.count++) {
-        if (maitre_new_with_warnings (NULL, &options, &handles.free[handles.count], &error) != MAITRE_OK)
+        if (maitre_new (&options, &handles.free[handles.count], &error) != MAITRE_OK)
             return error.message;
     }
     if (sem_init (&handles.available, 0, HANDLES) != 0)

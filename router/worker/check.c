@@ -148,7 +148,7 @@ static void open_cluster (struct run *run, struct maitre_error *error)
     cluster.cluster_file = options->cluster_file;
     cluster.endpoints = options->endpoints;
     cluster.token = options->token;
-    if (maitre_new_with_warnings (NULL, &cluster, &run->client, error) != MAITRE_OK)
+    if (maitre_new (&cluster, &run->client, error) != MAITRE_OK)
         run->client = NULL;
 }
 

@@ -97,8 +97,7 @@ static void *serve (void *argument)
         run.recipient_failed = false;
         run.is_retry = job->task.attempts > 0;
         maitre_id_format (&job->task.task, run.key);
-        if (run.curl == NULL ||
-            (run.client == NULL && maitre_new_with_warnings (NULL, &options, &run.client, NULL) != MAITRE_OK))
+        if (run.curl == NULL || (run.client == NULL && maitre_new (&options, &run.client, NULL) != MAITRE_OK))
             run_say (&run, "maitre-worker has no memory or descriptors left");
         else
             job->end = pool->type->run (&run, &job->task);

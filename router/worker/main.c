@@ -309,7 +309,7 @@ static void open_client (struct worker *worker)
     options.cluster_file = worker->options.cluster_file;
     options.endpoints = worker->options.endpoints;
     options.token = worker->options.token;
-    if (maitre_new_with_warnings (NULL, &options, &worker->client, &error) != MAITRE_OK)
+    if (maitre_new (&options, &worker->client, &error) != MAITRE_OK)
         program_fail ("the cluster:", error.message);
     worker->id = maitre_id_random (worker->client);
 }

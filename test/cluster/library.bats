@@ -71,14 +71,60 @@ END
   grep -q REQUEST_TOO_OLD trace
 }
 
-@test "a note without its length gets a warning on stderr, except in a program compiled for an earlier release" {
+# night_with NAME FIELD: writes NAME.c, the manual's first program with this field in its request.
+night_with() {
   block client/manual/developers/c.md "A booking in ten minutes" c |
-    sed 's/Lakeside/Noted/; s/.items_count = 1/&, .note.data = getenv ("PATH")/' >noted.c
-  compile noted
-  matches 'libmaitre: warning: note of * maitre_text *' "$(./noted 2>&1 >/dev/null)"
-  sed -i 's/maitre_new/(&)/' noted.c
-  compile noted
-  matches 'confirmed: *' "$(./noted 2>&1)"
+    sed "s/Lakeside/$1/; s/.items_count = 1/&, $2/" >"$1.c"
+}
+
+@test "a note without its length gets a warning only where the program asks for it" {
+  night_with Noted '.note.data = getenv ("PATH")'
+  compile Noted
+  matches 'confirmed: *' "$(./Noted 2>&1)"
+  sed -i 's/maitre_new (/maitre_new_with_warnings (stderr, /' Noted.c
+  compile Noted
+  matches 'libmaitre: warning: note of * maitre_text *' "$(./Noted 2>&1 >/dev/null)"
+}
+
+@test "a string literal as a note is refused, except in a program compiled with the headers of 0.4.0" {
+  local release
+  night_with Literal '.note.data = "Nut allergy"'
+  compile Literal
+  run -1 ./Literal
+  matches '*note of * has a text but no length*' "$output"
+  cc -I"$prefix/include" -O2 -flto -fvisibility=hidden -Wl,--gc-sections Literal.c -L"$LD_LIBRARY_PATH" -lmaitre -o Literal
+  run -1 ./Literal
+  cc -I"$prefix/include" Literal.c "$prefix"/lib*/libmaitre.a -lzmq -lcbor -o Literal
+  run -1 ./Literal
+  for release in 81f065a7 fe26677; do
+    mkdir $release && tar -C $release -xf "$ROOT/test/compat/$release/client.tar.xz"
+    cc -I$release Literal.c -L"$LD_LIBRARY_PATH" -lmaitre -o $release/Literal
+  done
+  run -1 81f065a7/Literal
+  matches 'confirmed: *' "$(fe26677/Literal 2>&1)"
+}
+
+@test "maitre_new is a function, and the library tells its version" {
+  cat >wrapped.c <<'END'
+#include <maitre.h>
+enum maitre_status __wrap_maitre_new (const struct maitre_options *o, struct maitre **m, struct maitre_error *e)
+{
+    return o || !m || e ? MAITRE_INTERNAL : MAITRE_DATA_LOSS;
+}
+static struct {
+    enum maitre_status (*maitre_new) (const struct maitre_options *, struct maitre **, struct maitre_error *);
+} table = {maitre_new};
+int main (void)
+{
+    struct maitre *client;
+    printf ("maitre %s\n", maitre_version ());
+    return table.maitre_new (NULL, &client, NULL) != MAITRE_DATA_LOSS ||
+           maitre_new (NULL, &client, NULL) != MAITRE_DATA_LOSS || maitre_version_number () != MAITRE_HEADER_VERSION;
+}
+END
+  cc -I"$prefix/include" wrapped.c -Wl,--wrap=maitre_new -L"$LD_LIBRARY_PATH" -lmaitre -o wrapped
+  run -0 ./wrapped
+  same "$("$BIN/maitre" --version)" "$output"
 }
 
 @test "the manual's monitor prints connections and calls, and stops on a signal" {

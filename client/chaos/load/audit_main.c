@@ -129,7 +129,7 @@ int main (int argc, char **argv)
     }
     maitre_options_init (&options);
     options.deadline_ms = DEADLINE_MS;
-    totals.failed = maitre_new_with_warnings (NULL, &options, &client, NULL) != MAITRE_OK;
+    totals.failed = maitre_new (&options, &client, NULL) != MAITRE_OK;
     if (totals.failed)
         fprintf (stderr, "%s\n", maitre_error (NULL)->message);
     else

@@ -132,7 +132,7 @@ static int follow (const char *path, pid_t parent)
     prctl (PR_SET_PDEATHSIG, SIGKILL);
     int fd = open (path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
     if (getppid () != parent || fd < 0 || !read_file (path, &file, NULL) ||
-        maitre_new_with_warnings (NULL, NULL, &client, &error) != MAITRE_OK)
+        maitre_new (NULL, &client, &error) != MAITRE_OK)
         return FAILED;
     while (maitre_cluster_status (client, 0, &cluster) != MAITRE_OK)
         continue;

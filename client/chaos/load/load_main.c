@@ -72,7 +72,7 @@ struct maitre *load_handle (void)
     struct maitre *handle = NULL;
     maitre_options_init (&options);
     options.attempt_ms = 400;
-    if (maitre_new_with_warnings (NULL, &options, &handle, &error) == MAITRE_OK)
+    if (maitre_new (&options, &handle, &error) == MAITRE_OK)
         return handle;
     fprintf (stderr, "chaos_load: %s\n", error.message);
     return NULL;

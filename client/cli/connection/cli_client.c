@@ -36,7 +36,7 @@ struct maitre *cli_client (const struct cli *cli, uint32_t outstanding_max, int 
     options.deadline_ms = cli->timeout_ms;
     options.attempt_ms = cli->attempt_ms;
     options.outstanding_max = outstanding_max;
-    if (maitre_new_with_warnings (NULL, &options, &client, &error) == MAITRE_OK) {
+    if (maitre_new (&options, &client, &error) == MAITRE_OK) {
         cli_clock_follow (client);
         return client;
     }

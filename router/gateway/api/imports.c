@@ -86,7 +86,7 @@ static void *run (void *user)
         .error = {.status = MAITRE_INTERNAL, .message = "the gateway's system lacks the locale C.UTF-8"}};
     if (utf8 != (locale_t) 0) {
         uselocale (utf8);
-        if (maitre_new_with_warnings (NULL, &task->connection, &client, &task->result.error) == MAITRE_OK)
+        if (maitre_new (&task->connection, &client, &task->result.error) == MAITRE_OK)
             import_run (client, task->file, &task->options, &task->result);
         maitre_destroy (&client);
         uselocale (LC_GLOBAL_LOCALE);

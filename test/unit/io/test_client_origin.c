@@ -157,13 +157,13 @@ static void test_client_origin__a_resumed_feed_reports_each_outage (void **state
     }
 }
 
-static void test_client_origin__a_released_program_books_with_an_empty_slice (void **state)
+static void test_client_origin__a_program_books_with_an_empty_field_of_a_constant_row (void **state)
 {
-    struct maitre *released;
+    static const char row[] = ";Ann Daly;;2\t\t\"\"";
     (void) state;
-    assert_int_equal ((maitre_new) (&(struct maitre_options){.endpoints = node.endpoint}, &released, NULL), MAITRE_OK);
-    book_pair (released, 2, (struct maitre_bytes){"constant", 0});
-    maitre_destroy (&released);
+    for (size_t at = 0; at < sizeof row; at++)
+        if (strchr (";\t\"", row[at]) != NULL)
+            book_pair (client, 2, (struct maitre_bytes){row + at, 0});
 }
 
 int main (void)
@@ -177,7 +177,7 @@ int main (void)
             test_client_origin__ignores_writes_that_cannot_reach_its_shard, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_client_origin__a_timeout_says_that_no_node_answered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
-            test_client_origin__a_released_program_books_with_an_empty_slice, set_up, tear_down),
+            test_client_origin__a_program_books_with_an_empty_field_of_a_constant_row, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_client_origin__a_resumed_feed_reports_each_outage, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
