@@ -8,7 +8,7 @@ LAST_RELEASE=81f065a7 # 0.5.0: the upgrade tests start from it, and scripts/chec
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
   libmicrohttpd-dev libcjose-dev libssl-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 SMOKE_PACKAGES=(libcmocka-dev mold bats procps xz-utils curl)
-TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin
+TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" clang libclang-rt-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin
   tmux jq shellcheck pyflakes3 openssl valgrind)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
@@ -36,7 +36,7 @@ package_provided() {
   local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [liboath-dev]=liboath/oath.h [libzxcvbn-dev]=zxcvbn.h [librocksdb-dev]=rocksdb/c.h
     [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcjose-dev]=cjose/cjose.h [libssl-dev]=openssl/ssl.h [libcurl4-gnutls-dev]=curl/curl.h
     [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libncurses-dev]=curses.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libxml2-dev]=libxml2/libxml/xmlexports.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
-  local -A package_program=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
+  local -A package_program=([ninja-build]=ninja [libclang-rt-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
   case $1 in
     libsnappy-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
@@ -96,6 +96,33 @@ promtool_path() (
     rm ./*.deb
   fi
   printf '%s\n' "$folder/usr/bin/promtool"
+)
+
+# clang_format_path BUILD: prints the path of clang-format 14, because later versions format differently. Debian 13 lacks it,
+# so there Debian 12's is unpacked into BUILD/clang-format, with the libraries that it needs.
+clang_format_path() (
+  command -v clang-format-14 && exit 0
+  [[ $(clang-format --version) != *' version 14.'* ]] || { command -v clang-format; exit 0; }
+  local folder
+  folder=$(realpath -m "$1/clang-format")
+  if [ ! -x "$folder/run" ]; then
+    has_apt || die "this system has no apt; install clang-format 14"
+    packages_need mmdebstrap
+    say "unpacking Debian 12's clang-format in $folder"
+    rm -rf "$folder"
+    mmdebstrap --quiet --variant=extract --mode=chrootless --include=clang-format-14 bookworm "$folder" >&2 ||
+      die "Debian 12's clang-format could not be downloaded; install clang-format-14 in another way"
+    cat >"$folder/run" <<'END'
+#!/bin/sh
+root=${0%/*}
+set -- "$root"/lib/*-linux-*/ld-linux*.so* "$@"
+loader=$1 libraries=${1%/*}
+shift
+exec "$loader" --library-path "$libraries:$root/usr${libraries#"$root"}" "$root/usr/lib/llvm-14/bin/clang-format" "$@"
+END
+    chmod +x "$folder/run"
+  fi
+  printf '%s\n' "$folder/run"
 )
 
 # npm_install SOURCE FOLDER: installs the packages of SOURCE/package-lock.json in FOLDER, unless they are there already.

@@ -27,7 +27,13 @@ function(package component name description)
   set(CPACK_COMPONENT_${upper}_DESCRIPTION ${description} PARENT_SCOPE)
   set(CPACK_DEBIAN_${upper}_PACKAGE_DEPENDS "${ARGN}" PARENT_SCOPE)
 endfunction()
-set(same "(= ${PROJECT_VERSION})")
+# The packages for a later Debian than 12 have a higher version, such as 1.2.3+deb13, so that apt takes them as an upgrade.
+set(CPACK_DEBIAN_PACKAGE_VERSION ${PROJECT_VERSION})
+cmake_host_system_information(RESULT system QUERY DISTRIB_INFO)
+if(system_ID STREQUAL "debian" AND system_VERSION_ID VERSION_GREATER 12)
+  string(APPEND CPACK_DEBIAN_PACKAGE_VERSION +deb${system_VERSION_ID})
+endif()
+set(same "(= ${CPACK_DEBIAN_PACKAGE_VERSION})")
 package(node maitred "a node of a booking and order cluster" adduser)
 # libcurl only recommends ca-certificates, and without them no outside service is trusted.
 package(gateway maitre-gateway "maitred over HTTP and JSON, with its web site"
@@ -53,4 +59,8 @@ foreach(component node gateway worker tools)
   set(folder ${CMAKE_CURRENT_LIST_DIR}/${component})
   set(CPACK_DEBIAN_${upper}_PACKAGE_CONTROL_EXTRA ${folder}/postinst ${folder}/prerm)
 endforeach()
+# symbols.in names the release that added each function. Those behind <maitred.h> always need the release of the program's
+# headers, because an older library does not know its newest calls and fields.
+configure_file(${CMAKE_CURRENT_LIST_DIR}/library/symbols.in ${PROJECT_BINARY_DIR}/libmaitre0/symbols)
+set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${PROJECT_BINARY_DIR}/libmaitre0/symbols ${CMAKE_CURRENT_LIST_DIR}/library/triggers)
 include(CPack)

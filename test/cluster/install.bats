@@ -22,3 +22,13 @@ load helpers
   done
   hardened "$BATS_TEST_TMPDIR"/usr/bin/{maitred,maitre,maitre-gateway,maitre-worker} "$BATS_TEST_TMPDIR"/usr/lib/libmaitre.so.0
 }
+
+@test "the symbols file of libmaitre0 has every function, and none as older than it is" {
+  local file=$BIN/libmaitre0/symbols release
+  same "$(nm -D --defined-only "$BIN/client/src/libmaitre.so" | awk '$2 == "T" {sub(/@@/, "@"); print $3}' | LC_ALL=C sort)" \
+    "$(awk '/^ maitre_/ {print $1}' "$file" | LC_ALL=C sort)"
+  for release in e5a54cf:0.1.0 54544b7:0.3.0 fe26677:0.4.0 81f065a7:0.5.0; do
+    same "" "$(awk -F '[ @]' -v version="${release#*:}" '/^ maitre_/ && $4 == version {print $2}' "$file" |
+      grep -vxFf "$ROOT/test/compat/${release%:*}/symbols")" "functions that $release lacks"
+  done
+}

@@ -42,6 +42,21 @@ teardown() {
   for number in 1 2 3; do on $number 'journalctl --no-pager --lines 15' 2>/dev/null || true; done
 }
 
+@test "a package that uses libmaitre depends on the release that has its functions" {
+  cd "$BATS_TEST_TMPDIR"
+  mkdir debian
+  printf 'Source: user\n\nPackage: user\nArchitecture: any\n' >debian/control
+  dpkg-deb --raw-extract "$BATS_FILE_TMPDIR"/packages/libmaitre0_*.deb debian/libmaitre0
+  needs() { # EXPRESSION
+    printf '#include <maitred.h>\nint main (void) { return !%s; }\n' "$1" >user.c
+    cc -I"$ROOT/client/include" -I"$BIN/client/src/include" user.c -L"$BIN/client/src" -lmaitre -o user
+    dpkg-shlibdeps -O user 2>/dev/null | grep -o 'libmaitre0[^,]*'
+  }
+  same 'libmaitre0 (>= 0.1.0)' "$(needs 'maitre_status_name (MAITRE_OK)')"
+  same 'libmaitre0 (>= 0.5.0)' "$(needs 'maitre_text ("").len')"
+  same "libmaitre0 (>= $(maitred --version | cut -d' ' -f2))" "$(needs 'maitred_reserve_create (NULL, NULL, NULL, NULL)')"
+}
+
 @test "two steps lead from a bare machine to an administrator who is logged in over TLS" {
   install_on 1
   run -0 on 1 'maitred setup --shards 4'
