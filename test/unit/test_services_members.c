@@ -304,43 +304,39 @@ static enum status hand_over (const struct principal *by, const struct principal
     return world_call (w, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, by, &request);
 }
 
-/* The members are added under this cluster version. */
-static void hand_over_by_keys (uint64_t rules)
-{
-    world_close (w);
-    world_init_under (w, rules);
-    w->config.shard_count = 1;
-    open_restaurant ();
-    struct principal operator_user = world_principal (20, ROLE_OPERATOR);
-    struct principal partner = add_owner (&operator_user, PRINCIPAL_KIND_USER);
-    struct principal operators_key = add_owner (&operator_user, PRINCIPAL_KIND_API_KEY);
-    struct principal sellers_key = add_owner (&owner, PRINCIPAL_KIND_API_KEY);
-    struct principal partners_key = add_owner (&partner, PRINCIPAL_KIND_API_KEY);
-    struct principal keys_key = add_owner (&partners_key, PRINCIPAL_KIND_API_KEY);
-    assert_refused (hand_over (&partner, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
-    assert_refused (hand_over (&partners_key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
-    if (rules < RULES_NEWEST)
-        world_raise (w, RULES_NEWEST);
-
-    /* Leaving does not make a further owner pass for an operator. */
-    struct remove_member_request leave = {.provider = provider, .has_member = true, .member = partner.id};
-    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &partner, &leave), STATUS_OK);
-    assert_refused (hand_over (&partners_key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
-    leave.member = partners_key.id;
-    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &keys_key, &leave), STATUS_OK);
-    assert_refused (hand_over (&keys_key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
-
-    assert_int_equal (hand_over (&sellers_key, &ann), STATUS_OK);
-    assert_refused (hand_over (&sellers_key, &owner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
-    assert_int_equal (hand_over (&operators_key, &rival), STATUS_OK);
-    assert_int_equal (hand_over (&operators_key, &ann), STATUS_OK);
-}
-
 static void test_services_members__keys_of_the_main_owner_and_of_operators_hand_over (void **state)
 {
     (void) state;
-    for (uint64_t rules = RULES_4; rules <= RULES_NEWEST; rules++)
-        hand_over_by_keys (rules);
+    struct principal staff = world_principal (20, ROLE_OPERATOR), partner = add_owner (&staff, PRINCIPAL_KIND_USER);
+    assert_refused (hand_over (&partner, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    for (uint64_t kind = PRINCIPAL_KIND_API_KEY; kind <= PRINCIPAL_KIND_MEMBER_KEY; kind++) {
+        struct principal operators_key = add_owner (&staff, kind), sellers_key = add_owner (&owner, kind);
+        struct principal partners_key = add_owner (&partner, kind);
+        assert_refused (hand_over (&partners_key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+        assert_int_equal (hand_over (&sellers_key, &ann), STATUS_OK);
+        assert_refused (hand_over (&sellers_key, &owner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+        assert_int_equal (hand_over (&operators_key, &owner), STATUS_OK);
+    }
+}
+
+/* An older row cannot tell an operator from an owner who has left. */
+static void test_services_members__an_upgrade_lets_no_key_hand_over_until_it_is_added_again (void **state)
+{
+    (void) state;
+    world_close (w);
+    world_init_under (w, RULES_5);
+    w->config.shard_count = 1;
+    open_restaurant ();
+    struct principal staff = world_principal (20, ROLE_OPERATOR), partner = add_owner (&staff, PRINCIPAL_KIND_USER);
+    struct principal key = add_owner (&partner, PRINCIPAL_KIND_MEMBER_KEY);
+    struct remove_member_request leave = {.provider = provider, .has_member = true, .member = partner.id};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &partner, &leave), STATUS_OK);
+    assert_refused (hand_over (&key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    world_raise (w, RULES_6);
+    assert_refused (hand_over (&key, &partner), STATUS_PERMISSION_DENIED, "NOT_YOURS");
+    struct new_member again = {.role = MEMBER_ROLE_OWNER, .has_member = true, .member = key.id};
+    assert_int_equal (add (&staff, &again, 1), STATUS_OK);
+    assert_int_equal (hand_over (&key, &ann), STATUS_OK);
 }
 
 /* ---- providers that are older */
@@ -430,6 +426,7 @@ int main (void)
         TEST (test_services_members__the_zero_id_cannot_own_a_provider),
         TEST (test_services_members__the_owner_decides_who),
         TEST (test_services_members__keys_of_the_main_owner_and_of_operators_hand_over),
+        TEST (test_services_members__an_upgrade_lets_no_key_hand_over_until_it_is_added_again),
         TEST (test_services_members__there_is_room_for_so_many),
         TEST (test_services_members__keys_of_memberships_do_what_members_do),
         TEST (test_services_members__one_finds_ones_own),

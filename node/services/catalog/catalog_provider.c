@@ -268,13 +268,24 @@ static bool may_put (struct service_call *call, const struct provider *present)
     return may;
 }
 
+/* The main owner may, and an API key that the main owner or an operator has made a member. A further owner must not get
+ * there through a key. Before cluster version 6, a member did not store by_operator. */
+static bool may_hand_over (struct service_call *call, const struct provider *provider)
+{
+    struct member key;
+    if (service_is_operator (call) || id_equal (&provider->owner, &call->principal.id))
+        return true;
+    return (rights_is_machine (call) || call->principal.kind == PRINCIPAL_KIND_MEMBER_KEY) &&
+           rights_load_member (call, &provider->provider, &call->principal.id, &key) &&
+           (id_equal (&key.added_by, &provider->owner) || key.by_operator);
+}
+
 /* Callers without a token have the zero id. False after refusing. */
 static bool check_owner (
     struct service_call *call, const struct put_provider_request *request, const struct provider *present)
 {
     bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
-    if (request->has_owner && !kept && present != NULL && present->has_owner &&
-        !members_may_hand_over (call, present)) {
+    if (request->has_owner && !kept && present != NULL && present->has_owner && !may_hand_over (call, present)) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the main owner, operators and the API keys that they added name another main owner; ask one of them",
             "owner");

@@ -60,54 +60,16 @@ static void store_owner (struct service_call *call, const struct provider *provi
     store (call, &member);
 }
 
-/* ---- who may hand the provider over */
-
-static bool may_be_owners_key (const struct member *member)
-{
-    return member->role == MEMBER_ROLE_OWNER && !member->has_login;
-}
-
-/* A row from before cluster version 6 does not say. Besides members, only operators add members. */
-static bool is_added_by_operator (struct service_call *call, const struct member *member)
-{
-    struct key adder = key_pair (TABLE_MEMBER, &member->provider, &member->added_by);
-    return member->has_by_operator ? member->by_operator : !service_exists (call, &adder);
-}
-
-bool members_may_hand_over (struct service_call *call, const struct provider *provider)
-{
-    struct member key;
-    return service_is_operator (call) || id_equal (&provider->owner, &call->principal.id) ||
-           (rights_is_machine (call) && rights_load_member (call, &provider->provider, &call->principal.id, &key) &&
-               (id_equal (&key.added_by, &provider->owner) || is_added_by_operator (call, &key)));
-}
-
-/* Whoever has left must not pass for an operator, so the older rows that they added get their mark first. */
-void members_remove (struct service_call *call, const struct id *provider, const struct id *who)
-{
-    struct id ids[MEMBERS_MAX];
-    size_t count = call->rules >= RULES_6 ? members_gather (call, provider, ids) : 0;
-    for (size_t i = 0; i < count; i++) {
-        struct member member;
-        if (!rights_load_member (call, provider, &ids[i], &member) || !may_be_owners_key (&member) ||
-            member.has_by_operator || !id_equal (&member.added_by, who))
-            continue;
-        member.has_by_operator = true;
-        member.by_operator = false;
-        store (call, &member);
-    }
-    struct key key = key_pair (TABLE_MEMBER, provider, who);
-    service_remove (call, &key);
-}
-
 void members_follow_owner (struct service_call *call, struct provider *provider, const struct provider *before)
 {
     struct id ids[MEMBERS_MAX + 1];
     /* One that is older than memberships stays so: a new name must not lock its kitchen out. */
     if (!provider->has_owner || (before != NULL && !before->has_members))
         return;
-    if (before != NULL && before->has_owner && !id_equal (&before->owner, &provider->owner))
-        members_remove (call, &provider->provider, &before->owner);
+    if (before != NULL && before->has_owner && !id_equal (&before->owner, &provider->owner)) {
+        struct key key = key_pair (TABLE_MEMBER, &provider->provider, &before->owner);
+        service_remove (call, &key);
+    }
     store_owner (call, provider);
     provider->has_members = true;
     provider->members = members_gather (call, &provider->provider, ids);
@@ -207,8 +169,9 @@ void members_add (struct service_call *call, const struct provider *present, con
             .added_by = *by,
             .has_job = wanted->has_job,
             .job = wanted->job};
-        member->has_by_operator = call->rules >= RULES_6 && may_be_owners_key (member);
-        member->by_operator = id_equal (by, &call->principal.id) && service_is_operator (call);
+        member->has_by_operator = member->by_operator = call->rules >= RULES_6 && wanted->role == MEMBER_ROLE_OWNER &&
+                                                        wanted->has_member && id_equal (by, &call->principal.id) &&
+                                                        service_is_operator (call);
         if (!members_check_job (call, wanted->role, wanted->has_job) ||
             !choose (call, wanted->has_login, wanted->login, wanted->has_member, &wanted->member, &member->login,
                 &member->member))
@@ -296,7 +259,8 @@ void members_remove_apply (struct service_call *call)
             "the provider has no such member; read the list of its members", "member");
         return;
     }
-    members_remove (call, &request->provider, &who);
+    struct key key = key_pair (TABLE_MEMBER, &request->provider, &who);
+    service_remove (call, &key);
     finish (call, &provider, count - 1);
 }
 

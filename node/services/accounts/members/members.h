@@ -20,13 +20,6 @@
 /* Before a provider is put: makes its owner's row, removes that of the owner before (NULL: it is new), and counts. */
 void members_follow_owner (struct service_call *call, struct provider *provider, const struct provider *before);
 
-/* Whether the caller, who manages the provider, may name another main owner. The main owner and operators may, and so
- * may an API key that one of them added. A further owner must not get there through a key. */
-bool members_may_hand_over (struct service_call *call, const struct provider *provider);
-
-/* Removes a member's row. The caller updates the provider's count. */
-void members_remove (struct service_call *call, const struct id *provider, const struct id *who);
-
 service_apply members_add_apply;
 service_apply members_remove_apply;
 service_apply members_list_read;

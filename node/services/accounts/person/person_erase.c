@@ -4,7 +4,6 @@
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_retention.h"
-#include "node/services/accounts/members/members.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/messaging/events/events.h"
@@ -134,7 +133,7 @@ static void end_membership (struct service_call *call, struct erasing *erasing, 
         service_store (call, &row, &member_type, &member);
         return;
     }
-    members_remove (call, id, &erasing->person);
+    service_remove (call, &row);
     provider.members--;
     service_store (call, &key, &provider_type, &provider);
 }
