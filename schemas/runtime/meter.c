@@ -2,7 +2,7 @@
 
 #include <stddef.h>
 
-_Thread_local struct meter meter __attribute__ ((tls_model ("initial-exec"))) = {.limit = METER_UNLIMITED};
+_Thread_local struct meter meter METER_TLS_MODEL = {.limit = METER_UNLIMITED};
 
 static const char used_up[] = "the work budget is used up";
 

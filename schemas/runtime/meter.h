@@ -26,7 +26,13 @@ struct meter {
     void *context;
 };
 
-extern _Thread_local struct meter meter __attribute__ ((tls_model ("initial-exec")));
+/* The faster model would keep dlopen from loading libmaitre, which shares these objects in a Quick build. */
+#if defined(MAITRE_BUILDING_LIBRARY) || defined(MAITRED_QUICK)
+#define METER_TLS_MODEL
+#else
+#define METER_TLS_MODEL __attribute__ ((tls_model ("initial-exec")))
+#endif
+extern _Thread_local struct meter meter METER_TLS_MODEL;
 
 void meter_reached (void);
 

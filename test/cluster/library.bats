@@ -104,6 +104,12 @@ night_with() {
   matches 'confirmed: *' "$(fe26677/Literal 2>&1)"
 }
 
+@test "the library can be loaded with dlopen" {
+  run -0 python3 -c 'import ctypes; print(ctypes.CDLL("libmaitre.so.0").maitre_version_number())'
+  [ "$output" -ge 6000 ]
+  [[ $(readelf --dynamic "$LD_LIBRARY_PATH/libmaitre.so.0") != *STATIC_TLS* ]] # it would fail in some programs
+}
+
 @test "maitre_new is a function, and the library tells its version" {
   cat >wrapped.c <<'END'
 #include <maitre.h>
