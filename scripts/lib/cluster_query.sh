@@ -48,7 +48,7 @@ leader_of() { # KEY
     shard:*) number "the shard" "$value"; option=--shard ;;
     *) value=$1 option=--id; [[ $1 =~ ^[0-9a-fA-F]{32}$ ]] || option=$(option_for_name "$1") || exit ;;
   esac
-  where "$option" "$value" --json | sed -nE 's/.*"leader": *([0-9]+).*/\1/p' | grep -v '^0$' && return
+  where "$option" "$value" --json 2>/dev/null | sed -nE 's/.*"leader": *([0-9]+).*/\1/p' | grep -v '^0$' && return
   where "$option" "$value" >/dev/null || exit 1 # it says why
   die "the shard of '$1' has no leader that anybody knows: try again, or see 'maitre cluster status'"
 }

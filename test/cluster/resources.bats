@@ -148,7 +148,8 @@ says() {
   says 'Eve' reserve get Eve --reservation Eve
   maitre groups add havel members "$(user_token una >/dev/null && echo una)" --provider havel
   says 'una' groups list havel --provider havel
-  says 'una' groups list --provider havel havel
+  [[ $(maitre groups list --provider havel havel) != *una* ]] # the group havel
+  says 'Eve' reserve day --provider havel havel "$(on 0)"
   maitre catalog set-short-name havel --provider havel
   same havel "$(ask provider.short_name catalog get havel)"
   run -2 maitre report occupancy havel "$(on 0)" "$(on 0)" --provider spree

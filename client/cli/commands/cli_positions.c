@@ -67,6 +67,7 @@ static int count_words_from (const struct cli *cli, const struct codec_type *typ
 /* How many words the arguments that no option gives need at least, and take at most. */
 struct demand {
     int words_min, words_max;
+    bool begins_with_text; /* so the first of them can take any word */
 };
 
 static struct demand count_open (const struct cli *cli, const struct codec_type *type, const char *arguments)
@@ -76,25 +77,29 @@ static struct demand count_open (const struct cli *cli, const struct codec_type 
     for (const char *before = arguments; take_argument (&arguments, name); before = arguments) {
         const struct codec_field *field = json_value_field (type, name);
         if (find_option (cli, type, field).value == NULL) {
+            if (demand.words_max == 0)
+                demand.begins_with_text = field->kind == CODEC_TEXT;
             demand.words_min += !field->optional;
             demand.words_max++;
         }
-        if (arguments == before)
-            return (struct demand){demand.words_min, INT_MAX};
+        if (arguments == before) {
+            demand.words_max = INT_MAX;
+            break;
+        }
     }
     return demand;
 }
 
 /* Whether the word at `at` repeats the option, which gives the argument in its position. Two arguments can also have
  * the same value, as in "--first-day DAY DAY". That is assumed if a later argument needs the word, or if one can take
- * it and it follows an option that is no id. */
+ * it and it follows the option. Only a text can take the name of a business or another object. */
 static bool is_repetition (const struct cli *cli, const struct codec_type *type, int at,
     const struct codec_field *field, struct given given, const char *later_arguments)
 {
     struct demand open = count_open (cli, type, later_arguments);
     int words = count_words_from (cli, type, at);
     return strcmp (given.value, cli->argv[at]) == 0 && words > open.words_min &&
-           (words > open.words_max || at < given.at || field->kind == CODEC_ID);
+           (words > open.words_max || at < given.at || (field->kind == CODEC_ID && !open.begins_with_text));
 }
 
 enum cli_position cli_positions_word (const struct cli *cli, const struct codec_type *type, int at,
