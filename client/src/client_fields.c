@@ -32,7 +32,7 @@ static bool is_constant (const void *pointer)
 /* An empty field of a row ends where it begins, so it points at a separator. A note does not begin with one. */
 static bool is_separator (char c)
 {
-    return c == '\0' || strchr (" \t\r\n,;:|&\"", c) != NULL;
+    return c == '\0' || strchr ("\t\r\n,;:|", c) != NULL;
 }
 
 static bool is_first_warning (struct client_observer *observer, const char *type, const char *field)

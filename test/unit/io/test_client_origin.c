@@ -159,10 +159,10 @@ static void test_client_origin__a_resumed_feed_reports_each_outage (void **state
 
 static void test_client_origin__a_program_books_with_an_empty_field_of_a_constant_row (void **state)
 {
-    static const char row[] = ";Ann Daly;;2\t\t\"\"";
+    static const char row[] = ";Ann Daly;;2\t\t,\n";
     (void) state;
     for (size_t at = 0; at < sizeof row; at++)
-        if (strchr (";\t\"", row[at]) != NULL)
+        if (strchr (";\t,\n", row[at]) != NULL)
             book_pair (client, 2, (struct maitre_bytes){row + at, 0});
 }
 
