@@ -14,7 +14,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 FROM_RELEASE = ['*.md', 'client/examples', 'client/chaos/scenarios', 'client/manual', 'schemas',
-                'scripts/lib/common.sh', 'test/chaos/scenarios', 'test/cluster', 'test/npm', 'test/support']
+                'scripts/lib/common.sh', 'test/chaos/scenarios', 'test/cluster', 'test/compat', 'test/npm', 'test/support']
 FROM_TODAY = ['client/include', 'router/worker/simulator', 'scripts/monitoring', 'scripts/sample']
 # The release's C tests of libmaitre. They are compiled with today's headers, as its users' programs would be.
 C_TESTS = ['library_api', 'sandbox_api']

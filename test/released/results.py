@@ -17,7 +17,15 @@ def split_results(text, indent=''):
         yield verdict == 'ok', name, output
 
 
-def read_failures(text):
+def find_unfinished(program, files):
+    """The tests that a failed Node.js program did not reach. Node.js reports its crash only if no test had failed."""
+    paths = set(re.findall(r"location: '.*/test/cluster/(.*\.mjs):", program))
+    names = [name for path in sorted(paths) for name in re.findall(r'(?m)^test \("([^"\\#]+)"', files.get(path, ''))]
+    reached = {name.split(' # ')[0] for _, name, _ in split_results(program, ' *')}
+    return [Failure(name, 'its program ended before it') for name in names if name not in reached]
+
+
+def read_failures(text, files):
     """The innermost failures: a test of bats stands for itself unless its last Node.js program names failed tests."""
     failures = []
     for passed, name, output in split_results(text):
@@ -25,7 +33,7 @@ def read_failures(text):
             program = re.sub(r'(?m)^# ?', '', output).split('TAP version 13')[-1]
             inner = [Failure(*result[1:]) for result in split_results(program, ' *') if not result[0]]
             inner = [failure for failure in inner if 'subtestsFailed' not in failure.output]
-            failures += inner or [Failure(name, output)]
+            failures += (inner or [Failure(name, output)]) + find_unfinished(program, files)
     return failures
 
 
@@ -35,9 +43,9 @@ def summarise(output):
     return '\n'.join(f'    {line[:200]}' for line in lines[:8])
 
 
-def judge(text, status, tests_count, exceptions):
+def judge(text, status, tests_count, exceptions, files):
     """What is wrong with a run that printed this text and ended with this status; nothing if it is as listed."""
-    failures = read_failures(text)
+    failures = read_failures(text, files)
     finished = len(list(split_results(text)))
     problems = []
     if finished != tests_count or status != int(bool(failures)):

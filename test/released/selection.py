@@ -14,9 +14,9 @@ LEFT_OUT = {
     "it reads or edits a node's data folder": r'/data-(\d|\$\w+)"?/|/data-[*?]|\b(find|grep) .*/data-',
     "it inspects a node's counters of bytes": r'\bmetric \S+ \w*_bytes',
     'it loads code into a program, or runs a program that is not published':
-        r'preload_|\$BIN"?/test/|\b(edit_row|hold_lock|power_cut|maitred_other_rules)\b',
+        r'preload_|\$BIN"?/test/(?!chaos/chaos_simulate\b)|\b(edit_row|hold_lock|power_cut|maitred_other_rules)\b',
     'it inspects the sources or the build':
-        r'\$ROOT"?/(schemas|node|router|build)\b|git -C|\btest/(compat|chaos(?!/scenarios)|sim|bench|machines)\b'
+        r'\$ROOT"?/(schemas|node|router|build)\b|git -C|\btest/(chaos(?!/scenarios|/chaos_simulate\b)|sim|bench|machines)\b'
         r'|\bscripts/(lib|packaging|site|check|quickstart)\b',
 }
 
@@ -92,14 +92,16 @@ def with_scripts(pieces, files):
     return pieces + [without_comments(files[path]) for path in paths]
 
 
+def top_level(blocks):
+    return '\n'.join(code for head, code, _ in blocks if not head and without_comments(code))
+
+
 def read_tests(suite, files):
     """The tests of SUITE.bats. `files` maps the paths below test/cluster to their texts."""
     text = files[f'{suite}.bats']
-    blocks = list(split_blocks(text))
-    functions = {head[2]: without_comments(code) for head, code, _ in [*split_blocks(files['helpers.bash']), *blocks]
-                 if head and head[2]}
-    variables = without_comments('\n'.join(code for head, code, _ in blocks if not head))
-    shared = '\n'.join([variables, *(functions.get(name, '') for name in FIXTURES)])
+    blocks, helpers = list(split_blocks(text)), list(split_blocks(files['helpers.bash']))
+    functions = {head[2]: without_comments(code) for head, code, _ in [*helpers, *blocks] if head and head[2]}
+    shared = '\n'.join([top_level(blocks), *(functions.get(name, '') for name in FIXTURES)])
     tests = []
     for head, body, tags in blocks:
         if head and head[1]:
@@ -107,7 +109,7 @@ def read_tests(suite, files):
             pieces = with_scripts(with_functions([shared, body], functions), files)
             why = next((why for why, pattern in LEFT_OUT.items() if any(matches(pattern, one) for one in pieces)), '')
             is_long = '# bats file_tags=long' in text or tags == '# bats test_tags=long'
-            tests.append(Test(re.sub(r'\\(.)', r'\1', head[1]), is_long, why, '\n'.join(pieces)))
+            tests.append(Test(re.sub(r'\\(.)', r'\1', head[1]), is_long, why, '\n'.join([top_level(helpers), *pieces])))
     if len(tests) != len(re.findall(r'(?m)^@test ', text)):
         raise ValueError(f'not all tests of {suite}.bats were recognised')
     return tests
@@ -116,7 +118,7 @@ def read_tests(suite, files):
 @cache
 def paths_in(code):
     """The files and folders that the code names. JavaScript may import its neighbours."""
-    named = re.findall(r'\b(?:README\.md|(?:client|node|router|test/chaos)/[\w/.-]+)', code)
+    named = re.findall(r'\b(?:README\.md|(?:client|node|router|test/chaos|test/compat)/[\w/.-]+)', code)
     return tuple(re.sub(r'\w+\.mjs$', '', path) for path in named)
 
 

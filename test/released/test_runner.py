@@ -41,10 +41,16 @@ not ok 1 routes
 # TAP version 13
 # ok 1 - get offer
 # not ok 2 - post novelty
+#   location: '/root/test/cluster/web/routes.mjs:6:5'
 #   error: 'no test for novelty'
 # not ok 3 - post booking
 #   error: 'expected 201'
+# ok 4 - log-out
 '''
+
+
+def judge(text, status, tests_count, exceptions):
+    return results.judge(text, status, tests_count, exceptions, {'web/routes.mjs': 'test ("log-out", () => {});'})
 
 
 class Selection(unittest.TestCase):
@@ -66,27 +72,31 @@ class Selection(unittest.TestCase):
         self.assertFalse(self.is_unchanged(old='@test "spoils" { spoil; }'))
         self.assertFalse(self.is_unchanged(old='@test "books"', new='# bats test_tags=long\n@test "books"'))
         self.assertFalse(self.is_unchanged('helpers.bash', 'create', 'make'))
+        self.assertFalse(self.is_unchanged('helpers.bash', new='export MAITRE_STRICT=0\n'))
         self.assertFalse(self.is_unchanged('web/http.mjs', 'offers', 'rooms'))
         self.assertFalse(self.is_unchanged(changed_files=['client/examples/book.c']))
 
 
 class Results(unittest.TestCase):
     def test_only_a_listed_failure_passes(self):
-        self.assertEqual(results.judge(PASSES, 0, 2, []), [])
-        self.assertEqual(results.judge(FAILS, 1, 2, [{'test': 'second', 'fails': 'got "4"'}]), [])
-        self.assertRegex(results.judge(FAILS, 1, 2, [])[0], 'fails: second')
-        self.assertRegex(results.judge(FAILS, 1, 2, [{'test': 'second', 'fails': 'got "5"'}])[0], 'fails: second')
+        self.assertEqual(judge(PASSES, 0, 2, []), [])
+        self.assertEqual(judge(FAILS, 1, 2, [{'test': 'second', 'fails': 'got "4"'}]), [])
+        self.assertRegex(judge(FAILS, 1, 2, [])[0], 'fails: second')
+        self.assertRegex(judge(FAILS, 1, 2, [{'test': 'second', 'fails': 'got "5"'}])[0], 'fails: second')
 
     def test_an_entry_that_no_longer_fails_is_an_error(self):
-        self.assertRegex(results.judge(PASSES, 0, 2, [{'test': 'second', 'fails': 'got "4"'}])[0], 'did not occur')
+        self.assertRegex(judge(PASSES, 0, 2, [{'test': 'second', 'fails': 'got "4"'}])[0], 'did not occur')
 
     def test_an_unfinished_suite_fails(self):
-        self.assertRegex(results.judge('1..2\nok 1 first\n', 124, 2, [])[0], '1 of 2 tests')
-        self.assertRegex(results.judge(PASSES, 1, 2, [])[0], 'ended with 1')
+        self.assertRegex(judge('1..2\nok 1 first\n', 124, 2, [])[0], '1 of 2 tests')
+        self.assertRegex(judge(PASSES, 1, 2, [])[0], 'ended with 1')
 
     def test_a_new_route_is_no_failure_and_hides_none(self):
-        self.assertEqual([problem.split('\n')[0] for problem in results.judge(NODE_FAILS, 1, 1, [])],
+        self.assertEqual([problem.split('\n')[0] for problem in judge(NODE_FAILS, 1, 1, [])],
                          ['this released test fails: post booking'])
+
+    def test_a_new_route_hides_no_crash(self):
+        self.assertRegex(judge(NODE_FAILS.split('# not ok 3')[0], 1, 1, [])[0], 'log-out\n.*ended before it')
 
 
 class History(unittest.TestCase):
