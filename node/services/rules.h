@@ -42,7 +42,8 @@
 #define RULES_5 5
 
 /* Release 0.6.0, not frozen yet:
- *   - a member that is an API key stores whether an operator added it */
+ *   - a member that is an API key stores whether an operator added it
+ *   - an administrator's address for reset links outlasts a change of the profile */
 #define RULES_6 6
 
 #define RULES_NEWEST RULES_6

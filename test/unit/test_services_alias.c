@@ -237,6 +237,48 @@ static void test_services_alias__the_profile_names_the_address_that_gets_the_lin
     assert_true (bytes_equal (profile.confirmed_email, BYTES_LITERAL ("ida@example.com")));
 }
 
+static void test_services_alias__no_session_undoes_an_administrators_address (void **state)
+{
+    (void) state;
+    struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("new@example.com")}};
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (2), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    for (int lost = 0; lost < 2; lost++) {
+        save_address (lost ? "ida@example.com" : "thief@example.com");
+        confirm_address (0);
+        w->now_ms += 72 * HOUR_MS;
+        assert_true (link_goes_to ("new@example.com"));
+    }
+    by_admin.profile.email = BYTES_LITERAL ("newer@example.com");
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    assert_true (link_goes_to ("newer@example.com"));
+}
+
+static void test_services_alias__a_new_password_removes_an_address_that_a_session_has_just_confirmed (void **state)
+{
+    (void) state;
+    struct register_request account = {.login = IDA, .password = AUTH_NO_SECRET};
+    struct reset_password_request password = {.login = IDA, .password = AUTH_NO_SECRET};
+    struct get_profile_reply profile;
+    assert_int_equal (call (METHOD_NUMBER_AUTH_REGISTER, &account, BYTES_LITERAL (HASH)), STATUS_OK);
+    w->now_ms += 2 * HOUR_MS;
+    save_address ("thief@example.com");
+    confirm_address (0);
+    assert_int_equal (call (METHOD_NUMBER_AUTH_RESET_PASSWORD, &password, BYTES_LITERAL (HASH)), STATUS_OK);
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to (""));
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_AUTH_GET_PROFILE, &node, &(struct get_profile_request){IDA}), STATUS_OK);
+    world_reply (w, &get_profile_reply_type, &profile);
+    assert_false (profile.has_confirmed_email);
+    confirm_address (0); /* it was the user's after all */
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("thief@example.com"));
+}
+
 static void test_services_alias__a_session_without_a_password_redirects_no_link (void **state)
 {
     (void) state;
@@ -266,6 +308,8 @@ int main (void)
         TEST (recovery_removes_an_identity_that_a_password_may_have_connected),
         TEST (a_reset_link_goes_to_the_confirmed_address),
         TEST (the_profile_names_the_address_that_gets_the_links),
+        TEST (no_session_undoes_an_administrators_address),
+        TEST (a_new_password_removes_an_address_that_a_session_has_just_confirmed),
         TEST (a_session_without_a_password_redirects_no_link),
         TEST (a_confirmation_outlasts_a_mail_outage),
     };

@@ -10,6 +10,8 @@
  *      If the password changes during that wait, the address never gets one: a thief may have entered it.
  *   6. From cluster version 5 on, links go to the login address if there is one. Only the password or an administrator
  *      replaces that. An account without a password cannot redirect its links at all.
+ *   7. From version 6 on, the address that an administrator put in its place is no easier to replace.
+ *   8. A confirmed address of an account with a password gets links, at the latest after the wait, unless 7 applies.
  */
 #include "node/services/accounts/auth/auth.h"
 
@@ -49,8 +51,11 @@ static bool mails_confirmed (const struct service_call *call, const struct user_
 static struct contact contact_of (const struct service_call *call, const struct user_record *user)
 {
     const struct profile *profile = &user->profile;
-    return contact_usable (&(struct contact){.has_email = mails_confirmed (call, user) || profile->has_email,
-        .email = mails_confirmed (call, user) ? auth_login_email (user) : profile->email,
+    struct bytes email = mails_confirmed (call, user)          ? auth_login_email (user)
+                         : user->mail_reset.has_override_email ? user->mail_reset.override_email
+                                                               : profile->email;
+    return contact_usable (&(struct contact){.has_email = email.len > 0,
+        .email = email,
         .has_language = profile->has_language,
         .language = profile->language});
 }
@@ -71,7 +76,7 @@ static void redirect_links (struct service_call *call, struct user_record *user)
         auth_mail_notify_former (call, user, contact_of (call, user).email);
     if (reset->mailed)
         auth_forget_code (user);
-    reset->has_open = reset->open = false;
+    reset->has_open = reset->open = reset->has_override_email = false;
     reset->has_address_from_ms = !trusted;
     reset->address_from_ms = trusted ? 0 : has_password ? call->time_ms + ADDRESS_WAIT_MS : NEVER_MS;
     user->has_mail_reset = user->has_mail_reset || !trusted;
@@ -81,7 +86,13 @@ void auth_address_changes (struct service_call *call, struct user_record *user, 
 {
     bool is_confirmed = bytes_equal (email, auth_login_email (user)),
          is_own = id_equal (&call->principal.id, &user->user);
+    struct mail_reset *reset = &user->mail_reset;
     user->confirmation.open = false;
+    if (is_own && is_overridden (reset) && call->rules >= RULES_6) {
+        reset->override_email = reset->has_override_email ? reset->override_email : user->profile.email;
+        reset->has_override_email = !bytes_equal (email, reset->override_email);
+        return;
+    }
     if (!mails_confirmed (call, user) || !is_own || (is_confirmed && user->mail_reset.address_from_ms == NEVER_MS))
         redirect_links (call, user);
     if (mails_confirmed (call, user) && !is_own && !is_confirmed)
@@ -91,15 +102,20 @@ void auth_address_changes (struct service_call *call, struct user_record *user, 
 void auth_address_confirm (struct service_call *call, struct user_record *user, bool by_password)
 {
     struct bytes former = auth_login_email (user);
-    bool differs = mails_confirmed (call, user) && !bytes_equal (former, user->profile.email);
+    struct mail_reset *reset = &user->mail_reset;
+    bool differs =
+        (mails_confirmed (call, user) || reset->has_override_email) && !bytes_equal (former, user->profile.email);
     user->has_login_email = differs && !by_password;
     user->login_email = former;
     if (differs && by_password) {
         auth_mail_notify_former (call, user, former);
         auth_forget_code (user);
     }
-    if (by_password || is_overridden (&user->mail_reset))
-        user->mail_reset.has_address_from_ms = false;
+    if (by_password || (is_overridden (reset) && !reset->has_override_email))
+        reset->has_address_from_ms = reset->has_override_email = false;
+    else if (call->rules >= RULES_5 && reset->address_from_ms == NEVER_MS &&
+             user->hash.len > 0) /* no session outlasts a new password */
+        reset->address_from_ms = call->time_ms + ADDRESS_WAIT_MS;
     user->confirmation.open = false;
     user->has_confirmed_email = true;
     user->confirmed_email = user->profile.email;
@@ -109,8 +125,11 @@ void auth_password_changes (struct service_call *call, struct user_record *user)
 {
     auth_mail_notify (call, AUTH_MAIL_PASSWORD, user);
     auth_forget_code (user);
-    if (call->time_ms < user->mail_reset.address_from_ms)
-        user->mail_reset.address_from_ms = NEVER_MS;
+    if (call->time_ms >= user->mail_reset.address_from_ms || user->mail_reset.address_from_ms == NEVER_MS)
+        return;
+    user->mail_reset.address_from_ms = NEVER_MS;
+    if (mails_confirmed (call, user)) /* by a session alone, or the wait would have ended */
+        user->has_confirmed_email = user->has_login_email = false;
 }
 
 /* ---- ForgotPassword */

@@ -83,6 +83,8 @@ static bool read_account (struct service_call *call, struct export *export)
         .login_email = user.login_email,
         .has_confirmed_email = user.has_confirmed_email,
         .confirmed_email = user.confirmed_email,
+        .has_reset_email = user.mail_reset.override_email.len > 0,
+        .reset_email = user.mail_reset.override_email,
         .has_identity = user.has_identity,
         .identity = user.identity,
         .has_saved_bookings = saved.bookings_count > 0,
