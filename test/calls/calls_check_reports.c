@@ -89,6 +89,13 @@ static bool is_freed (const struct reservation *booking, size_t item, uint64_t n
 
 /* ---- the facts of one record */
 
+/* In a total, a day of a hall or a court counts once for each resource that it takes. */
+static int64_t counts_as (const struct checking *checking, const struct offer *offer)
+{
+    bool by_resource = !checking->by_offer && offer->kind != OFFER_KIND_ROOM && offer->use.resources_count > 0;
+    return by_resource ? (int64_t) offer->use.resources_count : 1;
+}
+
 /* The lines alone say which nights were sold, where the report counts the items. */
 static void note_nights (struct checking *checking, const void *record)
 {
@@ -108,7 +115,7 @@ static void note_nights (struct checking *checking, const void *record)
         size_t item = line->item;
         while (!line->has_item && !id_equal (&booking->items[item].offer, &line->offer))
             item++;
-        int64_t left = 0, rooms = (int64_t) line->quantity;
+        int64_t left = 0, rooms = (int64_t) line->quantity * counts_as (checking, offer);
         checking->too_large = checking->too_large || booking->total_minor > MINOR_UNITS_MAX;
         for (int64_t nights = (int64_t) line->count; nights > 0 && !checking->too_large; nights--) {
             uint64_t day = line->first + line->count - (uint64_t) nights;
