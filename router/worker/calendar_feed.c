@@ -19,6 +19,7 @@
 #define LINE_SIZE 16384   /* of an unfolded line; the rest of a longer one is not read */
 #define PROPERTY_LEN 2047 /* the same for a line that is passed to libical */
 #define DAY_S 86400
+#define DAY_MS (UINT64_C (1000) * DAY_S)
 #define NOT_A_CALENDAR "the answer is not a calendar; check that the address is the portal's iCalendar export link"
 #define LAST_DAY 2932896  /* 31 December 9999 */
 #define HORIZON_DAYS 1100 /* for which a rule is followed */
@@ -522,4 +523,29 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
         return;
     feed->count = feed->skipped = 0;
     snprintf (feed->error, sizeof feed->error, "%s", problem);
+}
+
+/* ---- older cluster versions */
+
+/* These versions convert every instant to the provider's zone, which must not happen to a written day. Midnight in UTC
+ * may be a date. */
+static uint64_t instant_without_minutes (bool has_minute, uint64_t time_ms)
+{
+    return has_minute || time_ms % DAY_MS == 0 ? 0 : time_ms;
+}
+
+void calendar_feed_downgrade (struct calendar_feed *feed, int version)
+{
+    feed->complete_until = 0;
+    for (size_t i = 0; i < feed->count; i++) {
+        struct maitred_portal_event *event = &feed->events[i];
+        event->start_ms = instant_without_minutes (event->has_start_minute, event->start_ms);
+        event->end_ms = instant_without_minutes (event->has_end_minute, event->end_ms);
+        event->has_start_ms = event->start_ms > 0;
+        event->has_end_ms = event->end_ms > 0;
+        event->has_start_minute = event->has_end_minute = false;
+        event->start_minute = event->end_minute = 0;
+        if (version == 3)
+            event->has_tentative = event->tentative = event->has_transparent = event->transparent = false;
+    }
 }

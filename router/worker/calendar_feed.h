@@ -30,4 +30,7 @@ struct calendar_feed {
 /* Fills *feed, whose events point into it. Events that ended before `first_day` (since 1970) are skipped. */
 void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t len, uint32_t first_day);
 
+/* Removes the fields that cluster version 3 or 4 lacks. Only a time in UTC other than midnight keeps its instant. */
+void calendar_feed_downgrade (struct calendar_feed *feed, int version);
+
 #endif

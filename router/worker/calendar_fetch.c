@@ -126,19 +126,8 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
     for (int version = 4;
          version >= 3 && end == TASK_AGAIN && strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0;
          version--) {
-        /* Older cluster versions lack these fields, and the feed's other stays must not wait for the upgrade. */
-        fetch->feed.complete_until = 0;
-        for (size_t i = 0; i < fetch->feed.count; i++) {
-            struct maitred_portal_event *event = &fetch->feed.events[i];
-            event->start_ms = event->has_start_minute ? 0 : event->start_ms;
-            event->end_ms = event->has_end_minute ? 0 : event->end_ms;
-            event->has_start_ms = event->start_ms > 0;
-            event->has_end_ms = event->end_ms > 0;
-            event->has_start_minute = event->has_end_minute = false;
-            event->start_minute = event->end_minute = 0;
-            if (version == 3)
-                event->has_tentative = event->tentative = event->has_transparent = event->transparent = false;
-        }
+        /* Older cluster versions lack some fields, and the feed's other stays must not wait for the upgrade. */
+        calendar_feed_downgrade (&fetch->feed, version);
         end = report (run, calendar, &fetch->feed);
     }
     if (end == TASK_AGAIN && !maitre_error (run->client)->retryable) {
