@@ -48,7 +48,8 @@ static void test_calendar_feed__reads_each_way_to_write_a_period (void **state)
         CALENDAR (EVENT ("DTSTART;TZID=Europe/London:20470501T200000\r\nDURATION:PT4H\r\n")), MAY_1, MAY_1 + 1, true);
     assert_int_equal (feed.events[0].end_ms, (MAY_1 * UINT64_C (24) + 23) * 3600000);
     assert_days (CALENDAR (EVENT ("DTSTART;TZID=../zoneinfo/UTC:20470501T200000\r\n")), MAY_1, MAY_1, false);
-    assert_days (CALENDAR (EVENT ("DTSTART:20470501T000000Z\r\nDTEND:20470503T000000Z\r\n")), MAY_1, MAY_1 + 2, false);
+    assert_days (CALENDAR (EVENT ("DTSTART:20470501T000000Z\r\nDTEND:20470503T000000Z\r\n")), MAY_1, MAY_1 + 2, true);
+    assert_true (feed.events[0].has_start_minute && feed.events[0].has_end_minute);
     assert_days (CALENDAR (EVENT ("DTSTART:20470501T220000Z\r\nDTEND:20470503T080000Z\r\n")), MAY_1, MAY_1 + 2, true);
     assert_int_equal (feed.events[0].start_ms, (MAY_1 * UINT64_C (24) + 22) * 3600000);
 }
