@@ -97,7 +97,7 @@ foreach(room failpoint raft gossip health placement keyring services legacy mach
   set_target_properties(room_${room} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/rooms)
 endforeach()
 
-foreach(sub unit/alloc support sim calls scenario cluster chaos fuzz bench regression compat released)
+foreach(sub unit/alloc support sim calls scenario cluster chaos fuzz differential bench regression compat released)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${sub}/CMakeLists.txt)
     add_subdirectory(${sub})
   endif()

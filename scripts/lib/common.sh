@@ -16,7 +16,7 @@ CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load te
 # What may be there without being a package.
 command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
 [ -n "${CHROMIUM:-}" ] || TEST_PACKAGES+=(chromium-headless-shell)
-TEST_PACKAGES+=(python3-requests python3-pytest)
+TEST_PACKAGES+=(python3-requests python3-pytest python3-dateutil)
 
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
