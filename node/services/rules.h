@@ -43,7 +43,10 @@
 
 /* Release 0.6.0, not frozen yet:
  *   - a member that is an API key stores whether an operator added it
- *   - an administrator's address for reset links outlasts a change of the profile */
+ *   - an administrator's address for reset links outlasts a change of the profile
+ *   - what portals show as taken is stored as claims, no longer as blocks (inventory/stock/claim.h)
+ *   - owners choose what a feed's titles mean; changes of the set-up and check-ins warn
+ *   - a waiting customer is asked again when time frees their limit */
 #define RULES_6 6
 
 #define RULES_NEWEST RULES_6

@@ -14,6 +14,7 @@
 #define GOSSIP "maitred_sim_gossip", ""
 #define CALLS "maitred_calls", ""
 #define STORIES "maitred_calls", "--stories"
+#define PORTALS "maitred_calls", "--portals"
 #define LAWS "maitred_calls", "--laws 60"
 
 #define ENTRY(name, trap, model, breaks) [PLANTED_##name] = {#name, trap, model, SEEDS, breaks}
@@ -256,6 +257,12 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (THING_OVERBOOKED_HOUSE, "calls", STORIES, "with overbooking, all rooms of a let house are sold too"),
     ENTRY (THING_HOUSE_OCCUPIES_NO_ROOM, "calls", STORIES,
         "a guest checks in to a room before the house's guests have left"),
+    ENTRY (UNCHECKED_CREATE, "calls", PORTALS, "a new booking does not ask whether it fits"),
+    ENTRY (UNCHECKED_MOVE, "calls", PORTALS, "a move does not ask whether it fits"),
+    ENTRY (UNCHECKED_REINSTATE, "calls", PORTALS, "a reinstatement does not ask whether it fits"),
+    ENTRY (UNCHECKED_UNDO, "calls", PORTALS, "undoing a check-out does not ask whether it fits"),
+    ENTRY (UNCHECKED_ASSIGN, "calls", PORTALS, "an upgrade does not ask whether it fits"),
+    ENTRY (UNCHECKED_BLOCK, "calls", PORTALS, "a block does not ask whether it fits"),
     ENTRY (THING_EDIT_FREES_SALE, "calls", STORIES, "new hours or resources of an offer free what was sold"),
     ENTRY (THING_LAST_ROOM_FREED, "calls", STORIES, "removing the last named room frees what a house has sold"),
     ENTRY (THING_SET_UP_SERVES_NOBODY, "calls", STORIES,

@@ -18,7 +18,7 @@ static struct arena arena;
 static struct id provider_id, quota_id;
 
 /* Not stored, or not valid beside all other fields. test_services_schedule.c checks that an update keeps the latter. */
-#define SET_ELSEWHERE "ask_first bookings_keep bookings_follow loose_quota use party_price "
+#define SET_ELSEWHERE "ask_first bookings_keep bookings_follow claims loose_quota use party_price "
 
 /* An offer or a provider with every field set. */
 struct subject {

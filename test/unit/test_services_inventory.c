@@ -261,7 +261,7 @@ static void test_inventory__a_portals_event_in_utc_takes_only_its_hall (void **s
     (void) book (&bob, &east, hour_at (TUESDAY, 25), 1);
     assert_int_equal (conflicts ().conflicts_count, 0);
     assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){listing}));
-    (void) book (&bob, &west, hour_at (TUESDAY, 25), 1);
+    SOLD_OUT (west, hour_at (TUESDAY, 25)); /* the booking stays, and so do its hours */
 }
 
 static void test_inventory__an_events_zone_moves_a_hire_but_no_night (void **state)

@@ -9,7 +9,7 @@
 #include "test/support/codec_random.h"
 #include "test/support/portal_rig.h"
 
-enum { ROOMS = 2, OFFERS = 3, DIRECT = OFFERS, GUESTS = 3, NIGHTS = 6, SEEDS = 120, STEPS = 60 };
+enum { ROOMS = 2, OFFERS = 3, DIRECT = OFFERS, GUESTS = 3, NIGHTS = 6, SEEDS = 160, STEPS = 60 };
 
 struct visitor {
     int first, end, rooms;
@@ -27,18 +27,19 @@ static int below (int bound)
     return (int) (codec_random_next (&dice) % (uint64_t) bound);
 }
 
-/* Named rooms with two offers for the whole house, or offers on a quota with or without names. */
+/* Named rooms with two offers for the whole house; offers on a quota with or without names; or a quota and a house. */
 static void open_offers (uint64_t layout)
 {
     static struct bytes names[] = {{(const uint8_t *) "A", 1}, {(const uint8_t *) "B", 1}};
     offers[0] = layout == 2 ? nights (&hotel, ROOMS) : room;
     takes[0] = 1;
     for (int i = 1; i < OFFERS; i++) {
-        struct put_offer_request put = nights_request (&hotel, layout == 0 ? 1 : (uint64_t) i);
-        takes[i] = layout == 0 ? ROOMS : 1;
-        put.has_use = layout == 0;
+        const bool is_house = layout == 0 || (layout == 3 && i == 2);
+        struct put_offer_request put = nights_request (&hotel, is_house ? 1 : (uint64_t) i);
+        takes[i] = is_house ? ROOMS : 1;
+        put.has_use = is_house;
         put.use = (struct resource_use){.has_resources = true, .resources = names, .resources_count = ROOMS};
-        put.has_quota = layout != 0;
+        put.has_quota = !is_house;
         put.quota = offers[0];
         offers[i] = world_put_offer (w, &put);
     }
@@ -123,7 +124,7 @@ static void test_rooms__no_direct_sale_takes_the_room_of_a_portals_guest (void *
         assert_int_equal (portal_setup (state), 0);
         memset (visitors, 0, sizeof visitors);
         dice.state = seed;
-        open_offers (seed % 3);
+        open_offers (seed < 120 ? seed % 3 : 3);
         for (int step = 0; step < STEPS; step++)
             sales += take_step (seed, step);
         (void) teardown (state);

@@ -175,7 +175,7 @@ static void test_taken__a_conflict_with_another_offer_keeps_the_remaining_nights
     assert_string_equal (free_nights (&cottage), "1000111011");
     assert_string_equal (exported (&whole), "N1-4 N7-8");
     assert_changes (IMPORT (&whole, event ("c", BOOKED, 7, 9)), 0, 0, 0, 1);
-    assert_string_equal (free_nights (&rooms), "3222333113");
+    assert_string_equal (free_nights (&rooms), "3222333013");
     assert_string_equal (exported (&d), "N7-9");
 }
 

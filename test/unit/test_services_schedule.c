@@ -156,10 +156,12 @@ static void test_schedule__a_new_zone_without_a_choice_moves_nothing_and_warns (
     (void) state;
     const struct time_zone nepal = {.name = BYTES_LITERAL ("Asia/Kathmandu"), .offset_s = 20700};
     struct id hall = venue (OFFER_KIND_HALL, 60, 200), id = book (&alice, &hall, hour_at (TUESDAY, 18), 1);
-    struct put_reply reply = put_answer (PATCH_CLUB (.has_zone = true, .zone = nepal)); /* by a part of an hour */
+    const struct time_zone tokyo = {.name = BYTES_LITERAL ("Asia/Tokyo"), .offset_s = 32400};
+    assert_refused (PATCH_CLUB (.has_zone = true, .zone = nepal), REFUSED, "ZONE_SHIFTS_BOOKINGS"); /* no full hours */
+    struct put_reply reply = put_answer (PATCH_CLUB (.has_zone = true, .zone = tokyo));
     assert_int_equal (reply.shifted_bookings, 1);
     assert_memory_equal (reply.warning.data, "1 coming booking now shows another local time", 45);
-    assert_false (put_answer (PATCH_CLUB (.has_zone = true, .zone = nepal)).has_warning);
+    assert_false (put_answer (PATCH_CLUB (.has_zone = true, .zone = tokyo)).has_warning);
     for (unsigned i = 0; i < 120; i++) /* more than can be moved */
         book (&alice, &hall, hour_at (TUESDAY, 18), 1);
     assert_refused (

@@ -250,9 +250,12 @@ static void test_services_waiting__a_long_list_is_served_in_steps_and_not_overta
     w->has_twin = false;
     w->unchecked = true;
     struct id taken = world_take (w, &alice, RESERVE_MODE_BOOK, &band, 5, 1);
-    for (uint64_t i = 0; i < 200; i++) {
+    (void) world_take (w, &alice, RESERVE_MODE_BOOK, &band, 6, 1);
+    for (uint64_t i = 0; i < 200; i++) { /* they also want a bucket that stays taken */
         struct principal who = world_principal (1000 + i, ROLE_CUSTOMER);
-        (void) wait_for (&who, &band, 5, 2);
+        items[0] = world_item (&band, 5, 2, 1);
+        w->now_ms++;
+        assert_int_equal (world_reserve (w, &who, WAIT, items, 1, NULL), STATUS_OK);
     }
     struct id last = wait_for (&bob, &band, 5, 1);
     uint64_t work = meter.used;

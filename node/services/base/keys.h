@@ -142,13 +142,16 @@ enum table {
     TABLE_UNIT_BLOCK,          /* offer, number u32, last bucket u32   unit-block */
     TABLE_UNIT_MOVES,          /* reservation                  unit-move-log */
     TABLE_UNIT_ADOPTION,       /* provider, number u32         ids of reservations that wait for their first units */
-    TABLE_QUOTA_CLAIMS = 94,   /* offer, night u32             u32: taken.h */
-    TABLE_RESOURCE_EVENTS,     /* offer, calendar              packed: resource_events.c */
-    TABLE_CALENDAR = 242,      /* calendar                     calendar */
-    TABLE_CALENDAR_IMPORT,     /* calendar                     calendar-import */
-    TABLE_PROVIDER_CALENDAR,   /* provider, calendar           its offer, or the zero id: portal.h */
-    TABLE_PROMOTION = 165,     /* provider, code padded with zeros   promotion */
-    TABLE_PROMOTION_USE,       /* promotion's serial, reservation    empty: promotion.h */
+    TABLE_CLAIM = 91,          /* provider, offer, calendar    packed: claim.h */
+    TABLE_CLAIMS_CONVERTED,  /* (nothing)                    the last key that portal_convert.c has done; empty: all */
+    TABLE_ZONE_CHANGED,      /* provider                     when its time zone last changed, u64 */
+    TABLE_QUOTA_CLAIMS = 94, /* offer, night u32             u32: taken.h */
+    TABLE_RESOURCE_EVENTS,   /* offer, calendar              packed: resource_events.c */
+    TABLE_CALENDAR = 242,    /* calendar                     calendar */
+    TABLE_CALENDAR_IMPORT,   /* calendar                     calendar-import */
+    TABLE_PROVIDER_CALENDAR, /* provider, calendar           its offer, or the zero id: portal.h */
+    TABLE_PROMOTION = 165,   /* provider, code padded with zeros   promotion */
+    TABLE_PROMOTION_USE,     /* promotion's serial, reservation    empty: promotion.h */
     TABLE_RESERVATION_DAYS =
         208, /* provider, length class u8, last day u32, reservation   first day u32: reserve_lookup.h */
     TABLE_RESERVATION_CHANGED,   /* provider, changed u64, reservation   packed: reserve_lookup.h */

@@ -40,9 +40,11 @@ struct reserve_line;
 struct freed_offers {
     size_t count;
     struct id offers[8];
-    struct id set_up;         /* a provider whose set-up has changed, which can free nights of any offer; or zero */
-    uint64_t begin_s, end_s;  /* all that it has freed, of any offer, lies between them; both 0: unknown */
-    struct id portal_booking; /* a portal's booking that somebody else has changed, or zero */
+    struct id set_up;        /* a provider whose set-up has changed, which can free nights of any offer; or zero */
+    uint64_t begin_s, end_s; /* all that it has freed, of any offer, lies between them; both 0: unknown */
+    size_t portal_bookings_count;
+    struct id portal_bookings
+        [16]; /* that somebody else has changed; the portals of further ones notice at their next fetch */
 };
 
 struct service_call {
@@ -78,6 +80,7 @@ struct service_call {
     uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
     bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
+    bool ignores_blocks;   /* of the portals' claims, only guests and their times count */
     bool takes_tip;        /* it adds a tip to a bill, and then the payment for it */
     struct settlement_undo *undo; /* the change that it takes back, or NULL */
     bool has_room;                /* something that people wait for: counter_freed */

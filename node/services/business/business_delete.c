@@ -367,7 +367,7 @@ void business_delete_apply (struct service_call *call)
         return;
     }
     /* No portal or waiting list gets what a shared reservation has given up. */
-    call->freed->count = 0;
+    call->freed->count = call->freed->portal_bookings_count = 0;
     call->freed->set_up = (struct id){{0}};
     call->has_room = false;
     deletion.position = key_of (&position);

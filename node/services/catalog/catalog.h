@@ -47,6 +47,13 @@ void catalog_offer_show (struct offer *offer);
 /* Puts the offer and its head. */
 void catalog_offer_store (struct service_call *call, const struct offer *offer);
 
+/* catalog_answer with a warning, which may be NULL. */
+void catalog_answer_warning (struct service_call *call, const struct id *id, uint64_t version, const char *warning);
+
+/* A warning that names the coming bookings of an archived offer of the same name and kind, which this one could sell
+ * again; or NULL. It fits in a put-reply. */
+const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer);
+
 /* Stores a changed provider as its next version, and publishes that. */
 void catalog_provider_store_next (struct service_call *call, struct provider *provider);
 

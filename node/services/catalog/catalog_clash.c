@@ -102,19 +102,17 @@ static void check_kept_hours (struct check *check, const struct id *reservation,
 }
 
 /* They must be free at the times of a portal's event too, which count as the hours of its first day. */
-static void check_event (void *argument, struct resource_event event)
+static void check_event (void *argument, const struct claims *owner, const struct claim *event)
 {
     struct check *check = argument;
-    struct resources *usual = check->resources, timed = *usual;
-    uint64_t from = schedule_minute (timed.zone, event.seconds.begin), day = from / SCHEDULE_DAY_MINUTES;
-    if (id_is_zero (&event.reservation))
+    struct range day;
+    struct resources *usual = check->resources, timed = resources_at_times (usual, event->seconds, &day);
+    (void) owner;
+    if (id_is_zero (&event->reservation))
         return;
-    timed.demand = &(struct units_demand){.reservation = event.reservation};
-    timed.own.use.has_day_period = true;
-    timed.own.use.day_period = (struct opening_period){.from_minute = from % SCHEDULE_DAY_MINUTES,
-        .to_minute = amount_less (schedule_minute (timed.zone, event.seconds.end), day * SCHEDULE_DAY_MINUTES)};
+    timed.demand = &(struct units_demand){.reservation = event->reservation};
     check->resources = &timed;
-    check_buckets (check, RESOURCE_WHOLE, (struct range){day, day + 1});
+    check_buckets (check, RESOURCE_WHOLE, day);
     check->resources = usual;
 }
 
@@ -196,6 +194,7 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
         .resources = resources_open (draft, &head, offer->has_use ? &offer->use : &(struct resource_use){0}),
         .clash = UINT64_MAX};
     if (check.resources != NULL) {
+        check.resources->claims.kinds = CLAIM_TIMES; /* a portal's guest without a booking is a conflict already */
         check.now = calendar_bucket (draft, &head, call->time_ms);
         if (head.bucket_kind == BUCKET_KIND_NIGHT && check.now > 0 &&
             schedule_time_s (check.resources->zone, check.now - 1,
@@ -206,7 +205,7 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
         for (size_t i = 0; i < coming->count; i++)
             check_reservation (draft, &check, &coming->ids[i]);
         if (plan != NULL && offer_is_by_day (&head))
-            resource_events_each (draft, &head.offer, check_event, &check);
+            claims_each (draft, &head, &check.resources->claims, check_event, &check);
         if (check.times != NULL && check.count <= TIMES_MAX)
             check_distances (&check);
         if (with_sessions)

@@ -73,6 +73,7 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         offer->has_archived = present->has_archived;
         offer->archived = present->archived;
         offer->has_loose_quota = offer->loose_quota = present->has_loose_quota;
+        offer->has_claims = offer->claims = present->has_claims;
     }
     if (request->has_state)
         offer->state = request->state;
@@ -225,7 +226,8 @@ static bool check_shape (struct service_call *call, const struct put_offer_reque
 static void refuse_in_use (struct service_call *call, const struct offer *offer, const char *field)
 {
     catalog_refuse_sold (call, "IN_USE",
-        "this cannot change while units of the offer are held or confirmed; make a new offer instead",
+        "this cannot change while units of the offer are held or confirmed; make a new offer instead, and give both "
+        "the same resource, so that what is sold stays taken",
         (struct refusal){.has_field = true, .field = bytes_text (field), .offer = offer->offer}, NULL);
 }
 
@@ -340,6 +342,11 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     struct contact_metadata metadata = {0};
     if (!plan_metadata (call, request, &metadata))
         return;
+    const char *warning = !exists && call->rules >= RULES_6 ? catalog_sales_of_twin (call, &offer) : NULL;
+    if (warning != NULL && request->ask_first) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_KEPT", warning, "ask_first");
+        return;
+    }
     contact_metadata_commit (call, &metadata);
     maitre_assert (id_hash (&offer.offer) == id_hash (&offer.provider));
     maitre_assert (offer.updated_ms == call->time_ms);
@@ -355,7 +362,7 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
         changes_add_prices (call, &present, &offer);
     else
         service_mark (call, &key);
-    catalog_answer (call, &offer.offer, offer.version);
+    catalog_answer_warning (call, &offer.offer, offer.version, warning);
 }
 
 void catalog_set_offer_state_apply (struct service_call *call)

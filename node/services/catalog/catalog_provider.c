@@ -96,6 +96,14 @@ void catalog_answer (struct service_call *call, const struct id *id, uint64_t ve
     answer_with_cursor (call, (struct put_reply){.id = *id, .version = version});
 }
 
+void catalog_answer_warning (struct service_call *call, const struct id *id, uint64_t version, const char *warning)
+{
+    answer_with_cursor (call, (struct put_reply){.id = *id,
+                                  .version = version,
+                                  .has_warning = warning != NULL,
+                                  .warning = bytes_text (warning != NULL ? warning : "")});
+}
+
 bool catalog_check_version (struct service_call *call, uint64_t asked, uint64_t present)
 {
     struct refusal refusal = {

@@ -9,6 +9,7 @@
 #include <stdio.h>
 
 #define NAMED_MAX 3
+#define WARNING_BYTES_MAX 200 /* of a put-reply */
 #define GUEST_BYTES_MAX 40
 
 /* ---- naming them */
@@ -85,6 +86,71 @@ void catalog_refuse_sold (struct service_call *call, const char *reason, const c
         message = service_text (call, message, "; see ", names, NULL, NULL, NULL);
     }
     service_refuse (call, STATUS_FAILED_PRECONDITION, reason, message, &refusal);
+}
+
+/* ---- a new offer for the same thing */
+
+struct twin {
+    const struct offer *offer;
+    struct id found;
+    struct resource_blame blame;
+};
+
+static bool shares_calendar (const struct offer *a, const struct offer *b)
+{
+    bool shares = (a->has_quota && (id_equal (&a->quota, &b->offer) || id_equal (&a->quota, &b->quota))) ||
+                  id_equal (&b->quota, &a->offer);
+    for (size_t i = 0; i < a->use.resources_count; i++)
+        shares = shares || resource_use_names (&b->use, a->use.resources[i]);
+    return shares;
+}
+
+static enum service_row find_twin (struct service_call *call, void *argument, const struct id *id)
+{
+    struct twin *twin = argument;
+    const struct offer_head head = offer_head_of (call, id);
+    struct offer other;
+    if ((head.features & OFFER_IS_ARCHIVED) == 0 || head.kind != twin->offer->kind || calendar_bucket_s (&head) == 0 ||
+        id_equal (id, &twin->offer->offer) || !catalog_offer_load (call, id, &other) ||
+        !bytes_equal (other.name, twin->offer->name) || shares_calendar (twin->offer, &other))
+        return SERVICE_ROW_SKIPPED;
+    twin->found = *id;
+    return SERVICE_ROW_FULL;
+}
+
+static enum service_row add_coming_sale (struct service_call *call, void *argument, const struct id *id)
+{
+    struct twin *twin = argument;
+    const struct offer_head head = offer_head_of (call, &twin->found);
+    struct reservation booked;
+    for (size_t i = 0, count = reserve_load (call, id, &booked) ? booked.items_count : 0; i < count; i++)
+        if (takes_from (call, &twin->found, &booked, i) &&
+            booked.items[i].first + reserve_item_taken (&booked, &booked.items[i]) >
+                calendar_bucket (call, &head, call->time_ms))
+            resource_blame_add (&twin->blame, id);
+    return twin->blame.count > NAMED_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
+}
+
+const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer)
+{
+    const struct key offers = key_entity (TABLE_PROVIDER_OFFER, &offer->provider);
+    struct twin twin = {offer};
+    struct reserve_walk walk = {
+        .page = &(struct service_page){.limit = 1}, .visit = add_coming_sale, .argument = &twin};
+    if (zone_bucket_s (offer->bucket_kind, offer->slot_minutes) == 0 || offer->has_archived)
+        return NULL;
+    (void) service_list (call, walk.page, &offers, true, find_twin, &twin);
+    if (!id_is_zero (&twin.found))
+        reserve_walk_days (
+            call, &walk, &offer->provider, amount_less (call->time_ms / 1000 / ZONE_DAY_S, 1), DAY_NUMBER_MAX);
+    for (; twin.blame.count > 0; twin.blame.count--) { /* as many names as fit */
+        const char *text = service_text (call,
+            "this offer sells again what the archived one of its name has sold; give both one resource, or see ",
+            list_names (call, &offer->provider, &twin.blame), NULL, NULL, NULL, NULL);
+        if (strlen (text) <= WARNING_BYTES_MAX)
+            return text;
+    }
+    return NULL;
 }
 
 /* ---- keeping them */

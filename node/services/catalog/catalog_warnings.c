@@ -75,11 +75,11 @@ static bool shares_no_calendar (struct service_call *call, const struct offer *o
            service_list (call, &(struct service_page){.limit = 1}, &siblings, false, find_sibling, &head).len > 0;
 }
 
-/* Beds in several dormitories look the same, so this is not refused. */
+/* Beds in several dormitories may look the same, so this is not refused. */
 static bool lets_house_twice (const struct offer *offer)
 {
     return offer->kind == OFFER_KIND_ROOM && offer->capacity > 1 && offer->units == 0 && !offer->has_quota &&
-           offer->use.resources_count > 1;
+           offer->use.resources_count > 1 && offer->people != 1;
 }
 
 static const char *quota_problem (struct service_call *call, const struct offer *offer)
@@ -104,20 +104,23 @@ void catalog_warnings_show (struct service_call *call, struct offer *offer)
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
     bool apart = shares_no_calendar (call, offer), twice = lets_house_twice (offer);
     const char *bad_quota = quota_problem (call, offer);
-    if ((!idle_terms && !always_open && !apart && !twice && bad_quota == NULL) ||
+    const char *twin = rights_may (call, &offer->provider, RIGHT_MANAGE) ? catalog_sales_of_twin (call, offer) : NULL;
+    if ((twin == NULL && !idle_terms && !always_open && !apart && !twice && bad_quota == NULL) ||
         !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;
     offer->warnings = service_alloc (call, OFFER_WARNINGS_COUNT_MAX * sizeof *offer->warnings);
     if (twice)
         warn (offer, "capacity",
             "several parties can book this offer for one night, and would share its rooms; if it is a whole house, "
-            "give it the capacity 1");
+            "give it the capacity 1, and if it is beds, say that each is for one person");
     if (idle_terms)
         warn (offer, "terms",
             "this offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give "
             "the offer a price, or remove them");
     if (bad_quota != NULL)
         warn (offer, "quota", bad_quota);
+    else if (twin != NULL)
+        warn (offer, "name", twin);
     else if (apart)
         warn (offer, "use",
             "this offer shares no calendar with your others, so they can all be booked for the same time; give offers "

@@ -8,6 +8,7 @@
 #include "node/services/booking/reserve/reserve_shift.h"
 #include "node/services/catalog/catalog_seating.h"
 #include "node/services/catalog/catalog_use.h"
+#include "node/services/catalog/catalog_zone_closed.h"
 
 #define SHIFTED_MAX 100
 #define TEXT_BYTES 200
@@ -23,6 +24,7 @@ struct change {
     const struct time_zone *before, *after;
     bool is_impossible; /* the bookings cannot all keep their local time */
     bool fits_no_slot;  /* one cause of that: the zones differ by a part of a slot */
+    bool loses_hours;   /* a booked offer's hours would no longer begin on the hour */
     bool is_partial;    /* not all bookings were looked at */
     size_t found;       /* bookings that would show another local time */
     size_t count;       /* the first of them, in the list */
@@ -32,7 +34,7 @@ struct change {
 static void find_shift (struct service_call *call, struct change *change, const struct reservation *booked)
 {
     struct shifted shifted = {.reservation = booked->reservation};
-    bool comes = false, has_slot = true;
+    bool comes = false, has_slot = true, by_hour = false;
     bool fits =
         !booked->has_parts && !booked->has_whole && !booked->has_stages && booked->stage != RESERVE_STAGE_CHECKED_IN;
     for (size_t i = 0; i < booked->items_count; i++) {
@@ -43,6 +45,8 @@ static void find_shift (struct service_call *call, struct change *change, const 
         uint64_t start_s = calendar_start_s (&head, item->first), bucket = item->first;
         int64_t local_s = zone_local (change->before, (int64_t) start_s);
         if (zone_local (change->after, (int64_t) start_s) != local_s) {
+            by_hour = by_hour || (head.bucket_kind == BUCKET_KIND_HOUR && local_s % 3600 == 0 &&
+                                     zone_local (change->after, (int64_t) start_s) % 3600 != 0);
             has_slot = schedule_bucket_at (&head, change->after, local_s, &bucket) && has_slot;
             comes = comes || (!reserve_stage_is_over (reserve_item_stage (booked, i)) &&
                                  calendar_start_s (&head, amount_max (bucket, item->first) +
@@ -57,6 +61,7 @@ static void find_shift (struct service_call *call, struct change *change, const 
         return;
     change->found++;
     change->fits_no_slot = change->fits_no_slot || !has_slot;
+    change->loses_hours = change->loses_hours || (!has_slot && by_hour);
     change->is_impossible = change->is_impossible || !fits || !has_slot || change->count == SHIFTED_MAX;
     if (change->count < SHIFTED_MAX)
         change->list[change->count++] = shifted;
@@ -136,7 +141,7 @@ static bool plan_shifts (struct service_call *call, const struct put_provider_re
         return true;
     if (moves && change->is_partial) /* refuses with the cause */
         return reserve_lookup_coming (call, change->provider, CATALOG_SEATING_RESERVATIONS_MAX, "zone", &coming);
-    if (moves ? change->is_impossible : request->has_ask_first && request->ask_first) {
+    if (moves ? change->is_impossible : (request->has_ask_first && request->ask_first) || change->loses_hours) {
         refuse_shifts (call, change, !moves);
         return false;
     }
@@ -181,6 +186,32 @@ static bool has_same_offsets (const struct service_call *call, const struct chan
     return true;
 }
 
+static void report_closed (
+    struct service_call *draft, const struct put_provider_request *request, struct put_reply *reply)
+{
+    if (request->has_ask_first && request->ask_first && !request->has_bookings_keep && draft->rules >= RULES_6) {
+        service_refuse_field (draft, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
+            "coming blocks or closures would show another local time in this zone; say with bookings_keep whether they "
+            "keep their local_time or their instant",
+            "bookings_keep");
+    } else if (draft->rules >= RULES_5) {
+        reply->warning = bytes_text (reply->has_warning ? service_text (draft, (const char *) reply->warning.data,
+                                                              "; so do blocks or closures", NULL, NULL, NULL, NULL)
+                                                        : "coming blocks or closures now show another local time, "
+                                                          "because the time zone has changed; check them");
+        reply->has_warning = true;
+    }
+}
+
+/* Cancelled bookings are not moved, so their reinstatement warns. */
+static void note_change (struct service_call *draft, const struct id *provider)
+{
+    const struct key key = key_entity (TABLE_ZONE_CHANGED, provider);
+    uint8_t packed[8];
+    bytes_put_u64 (packed, draft->time_ms);
+    state_put (draft->state, key_of (&key), bytes_of (packed, sizeof packed));
+}
+
 bool catalog_zone_change (struct service_call *call, const struct put_provider_request *request,
     const struct provider *present, struct put_reply *reply)
 {
@@ -189,20 +220,30 @@ bool catalog_zone_change (struct service_call *call, const struct put_provider_r
     struct change change = {.provider = &present->provider,
         .before = present->has_zone ? &present->zone : NULL,
         .after = request->has_zone ? &request->zone : NULL};
-    if (has_same_offsets (call, &change) ||
-        service_list (call, &(struct service_page){.limit = 1}, &offers, false, find_clock_offer, NULL).len == 0)
+    if (has_same_offsets (call, &change))
         return true;
-    if (!plan_shifts (call, request, &change, reply))
+    const bool has_hours =
+        service_list (call, &(struct service_page){.limit = 1}, &offers, false, find_clock_offer, NULL).len > 0;
+    struct zone_closed closed = {change.provider, change.before, change.after,
+        request->has_bookings_keep && request->bookings_keep == ZONE_KEEP_LOCAL_TIME};
+    if (has_hours && !plan_shifts (call, request, &change, reply))
         return false;
     struct service_call *draft = draft_begin (call);
     struct provider moved = *present;
     moved.has_zone = request->has_zone;
     moved.zone = request->zone;
+    catalog_zone_lift (draft, &closed);
     service_store (draft, &key, &provider_type, &moved);
     for (size_t i = 0; i < change.count && !draft->answered && draft_has_room (draft); i++)
         reserve_shift (draft, &change.list[i].reservation, change.provider, change.list[i].by_s);
     if (!draft->answered)
+        catalog_zone_restore (draft, &closed);
+    if (!draft->answered && closed.left > 0 && (closed.keeps_local_time || !request->has_bookings_keep))
+        report_closed (draft, request, reply);
+    if (!draft->answered && has_hours)
         check_resources (draft, change.provider);
+    if (has_hours && call->rules >= RULES_6 && (closed.keeps_local_time || !request->has_bookings_keep))
+        note_change (draft, change.provider);
     draft_end (call, draft);
     return !call->answered && !call->damaged;
 }

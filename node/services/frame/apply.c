@@ -14,6 +14,7 @@
 #include "node/services/business/business.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/frame/admit.h"
+#include "node/services/inventory/gate/final_check.h"
 #include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/stock/offer.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -83,6 +84,20 @@ static enum status apply_command (struct service_call *call, const struct log_en
     return STATUS_OK;
 }
 
+/* Work that the node does within an entry, with its own rights. The entry's reply stays as it is. */
+static void as_node (struct service_call *call, service_apply *work)
+{
+    struct services_reply reply = {0};
+    struct service_call node = *call;
+    node.principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+    node.reply = &reply;
+    node.answered = node.in_doubt = false;
+    work (&node);
+    call->has_room = node.has_room;
+    call->damaged = node.damaged;
+    call->reply->news = call->reply->news || reply.news;
+}
+
 static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
 {
     if (!entry->has_cut)
@@ -106,6 +121,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
         inbox_backfill (call);
     } else if (entry->kind == LOG_KIND_ADOPT_STAYS) {
         units_adoption_step (call);
+        as_node (call, portal_convert_step);
     } else if (entry->kind == LOG_KIND_TOLD) {
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
@@ -119,18 +135,28 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
     return STATUS_OK;
 }
 
-/* Whoever has freed the nights, the node blocks them. The entry's reply stays as it is. */
-static void claim_for_portals (struct service_call *call)
+/* A handler has forgotten its own check, or differs from the load. The failed assertion is logged, and ends this command. */
+static void check_growth (struct final_check *check, struct service_call *call)
 {
-    struct services_reply reply = {0};
-    struct service_call node = *call;
-    node.principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
-    node.reply = &reply;
-    node.answered = node.in_doubt = false;
-    portal_claim_freed (&node);
-    call->has_room = node.has_room;
-    call->damaged = node.damaged;
-    call->reply->news = call->reply->news || reply.news;
+    if (call->damaged || final_check_passes (check, call))
+        return;
+    final_check_close (check);
+    const bool nothing_is_given_out_beyond_its_limit = call->damaged;
+    maitre_assert (nothing_is_given_out_beyond_its_limit);
+}
+
+/* What the entry has freed goes to the portals that show it as taken, and then to the waiting lists. */
+static void settle_inventory (struct service_call *call, struct final_check *check, bool is_timer)
+{
+    const struct freed_offers *freed = call->freed;
+    check_growth (check, call);
+    if (freed->count + freed->portal_bookings_count > 0 || !id_is_zero (&freed->set_up))
+        as_node (call, portal_claim_freed);
+    final_check_restart (check);
+    if (!call->has_room && !is_timer)
+        return;
+    waiting_serve (call, is_timer);
+    check_growth (check, call);
 }
 
 enum status services_apply (const struct services_config *config, struct state *state, struct bytes payload,
@@ -153,9 +179,12 @@ enum status services_apply (const struct services_config *config, struct state *
     struct offer_head recent_head = {0};
     struct freed_offers freed = {0};
     struct deleted_view view;
+    struct final_check check;
+    final_check_init (&check, state, arena);
+    const bool is_checked = entry.kind == LOG_KIND_COMMAND && final_check_applies ((uint32_t) entry.method);
     struct service_call call = {
         .config = config,
-        .state = deleted_view_open (&view, state),
+        .state = deleted_view_open (&view, is_checked ? &check.state : state),
         .arena = arena,
         .reply = reply,
         .time_ms = meta.log_time_ms,
@@ -171,10 +200,9 @@ enum status services_apply (const struct services_config *config, struct state *
                                                         : apply_housekeeping (&call, &entry);
     if (status == STATUS_OK && events_before == 0 && meta.events_last > 0)
         inbox_backfill (&call); /* a new shard needs no entry for it */
-    if (status == STATUS_OK && (freed.count > 0 || !id_is_zero (&freed.set_up)))
-        claim_for_portals (&call);
-    if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))
-        waiting_serve (&call, entry.kind == LOG_KIND_EXPIRE);
+    if (status == STATUS_OK)
+        settle_inventory (&call, &check, entry.kind == LOG_KIND_EXPIRE);
+    final_check_close (&check);
     if (status == STATUS_OK)
         business_note_events (&call, events_before);
     maitre_assert (meta.log_time_ms == call.time_ms);

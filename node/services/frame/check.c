@@ -78,7 +78,7 @@ bool services_check_inventory (
     size_t mark = arena->used;
     for (struct key at = {.len = 0}; rows_next (call.state, key_table (TABLE_PROVIDER), &at);) {
         const struct id id = rows_last_id (&at);
-        uint64_t count = conflicts_count (&call, &id);
+        uint64_t count = conflicts_count (&call, &id) + portal_double_bookings (&call, &id);
         conflicts += count;
         if (count > 0)
             id_format (&id, provider);

@@ -241,7 +241,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_UNITS_ASSIGN] = {.apply = units_assign_apply},
     [METHOD_NUMBER_UNITS_LOCK] = {.apply = units_lock_apply},
     [METHOD_NUMBER_UNITS_BLOCK] = {.apply = units_block_apply},
-    [METHOD_NUMBER_UNITS_UNBLOCK] = {.apply = units_unblock_apply},
+    [METHOD_NUMBER_UNITS_UNBLOCK] = {.apply = portal_unblock_apply},
     [METHOD_NUMBER_UNITS_CLEAN] = {.apply = units_clean_apply},
     [METHOD_NUMBER_UNITS_PLAN] = {.read = units_plan_read},
 

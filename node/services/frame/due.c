@@ -8,6 +8,7 @@
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/photo/photo.h"
+#include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/messaging/events/events.h"
 #include "node/services/messaging/inbox/inbox.h"
@@ -49,7 +50,7 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
             return inbox_is_complete (state) ? UINT64_MAX : 0; /* it comes after the other two */
         return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_ADOPT_STAYS:
-        return units_adoption_is_due (state) ? 0 : UINT64_MAX;
+        return units_adoption_is_due (state) || portal_convert_is_due (state) ? 0 : UINT64_MAX;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:

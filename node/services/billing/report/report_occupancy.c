@@ -3,6 +3,7 @@
 
 #include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/supply.h"
@@ -96,6 +97,8 @@ static struct rooms read_rooms (const struct report *report, const struct offer_
     struct rooms rooms;
     for (size_t i = 0; i < REPORT_WINDOW_DAYS_MAX; i++)
         rooms.of[i] = -1;
+    const size_t mark = report->call->arena->used;
+    const uint32_t *claimed = load_claimed (report->call, head, (struct range){first, last + 1});
     for (uint64_t day = first; day <= last; day++) {
         struct supply supply = supply_on (report->call, head, closed_day, day);
         struct offer_head then = *head;
@@ -104,8 +107,9 @@ static struct rooms read_rooms (const struct report *report, const struct offer_
         counter_read (report->call, &then, (uint32_t) day, 1, &bucket);
         uint64_t count = amount_less (bucket.total, head->overbooking), unsold = amount_less (count, bucket.confirmed);
         rooms.of[day - report->first_day] =
-            (int64_t) (count - (supply.closed ? unsold : amount_min (supply.blocked, unsold)));
+            (int64_t) (count - (supply.closed ? unsold : amount_min (supply.blocked + claimed[day - first], unsold)));
     }
+    report->call->arena->used = mark;
     return rooms;
 }
 

@@ -1,366 +1,399 @@
 #include "node/services/booking/conflicts/conflicts.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/base/rows.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/stock/days.h"
-#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
-#include "node/services/inventory/units/resource.h"
-#include "schemas/runtime/checksum.h"
+#include "node/services/inventory/units/load.h"
 
 #include <stdlib.h>
 
-#define USES_MAX 12000
-#define THINGS_MAX 2048
-#define USE_WORK 40
+#define PAGE COUNTER_PAGE_BUCKETS
+#define FINDINGS_MAX 1000
+#define WORK_MAX (100 * METER_MS) /* for more than one day */
 
-/* A named thing can have one user. The named units of an offer, and its stock, can have as many as it has. */
-enum thing_kind { THING_NAMED, THING_UNITS, THING_STOCK };
+/* A portal's guest without a booking is in the list of its calendar. */
+static const struct load_view view = {.claims.kinds = CLAIM_TIMES, .is_exact = true, .without_quota = true};
 
-struct thing {
-    uint64_t hash; /* 0: an empty slot */
-    enum thing_kind kind;
-    struct id offer;
-    uint8_t name_len, name[UNIT_NAME_LEN_MAX];
-};
-
-/* The uses of a thing by one user count once, as the tickets of a class do on its court. */
-struct use {
-    uint64_t user;
+struct finding {
+    uint8_t name_len, name[NAME_TEXT_LEN_MAX];
     struct range seconds;
-    uint32_t quantity;
-    uint16_t thing, booking;
-};
-
-struct edge {
-    uint64_t time_s;
-    int64_t change;
+    bool more;
+    size_t count;
+    struct id bookings[CONFLICT_BOOKINGS_COUNT_MAX];
 };
 
 struct census {
     struct service_call *call;
     const struct id *provider;
     const struct time_zone *zone;
-    struct resource_users users;
     struct range seconds;
-    struct range event; /* the times that a portal has for the present booking */
+    uint64_t work_end;
     bool is_full;
-    size_t bookings_count, booking, things_count, uses_count;
-    struct id bookings[SERVICE_PAGE_SCANNED_MAX];
-    struct thing things[THINGS_MAX];
-    struct use uses[USES_MAX];
-    struct edge edges[2 * USES_MAX];
-    struct conflicts_reply reply;
+    size_t count;
+    struct finding findings[FINDINGS_MAX];
 };
 
-/* ---- who uses what */
+/* ---- findings */
 
-static uint16_t thing_of (struct census *self, enum thing_kind kind, const struct id *offer, struct bytes name)
+static void add_booking (struct finding *finding, const struct id *id)
 {
-    uint64_t hash = checksum64 (kind, kind == THING_NAMED ? name : id_bytes (offer)) | UINT64_C (1) << 63,
-             at = hash % THINGS_MAX;
-    while (self->things[at].hash != hash && self->things[at].hash != 0)
-        at = (at + 1) % THINGS_MAX;
-    self->is_full = self->is_full || self->things_count == THINGS_MAX - 1;
-    if (self->things[at].hash == 0 && !self->is_full) {
-        self->things_count++;
-        self->things[at] = (struct thing){hash, kind, *offer, (uint8_t) name.len};
-        if (name.len > 0)
-            memcpy (self->things[at].name, name.data, name.len);
-    }
-    return (uint16_t) at;
+    for (size_t i = 0; i < finding->count; i++)
+        if (id_equal (&finding->bookings[i], id))
+            return;
+    finding->more = finding->count == CONFLICT_BOOKINGS_COUNT_MAX;
+    if (!finding->more)
+        finding->bookings[finding->count++] = *id;
 }
 
-/* With the user 0, it is a user by itself. */
-static void add_use (struct census *self, uint16_t thing, uint64_t user, uint32_t quantity, struct range seconds)
+static bool has_booking (const struct finding *finding, const struct id *id)
 {
-    seconds = range_common (seconds, self->seconds);
-    meter_charge (USE_WORK);
-    self->is_full = self->is_full || self->uses_count == USES_MAX;
-    if (seconds.begin >= seconds.end || self->is_full)
+    for (size_t i = 0; i < finding->count; i++)
+        if (id_equal (&finding->bookings[i], id))
+            return true;
+    return finding->more;
+}
+
+/* Both sides find an overlap, and a long one night by night. It is one finding, until a further booking joins in. */
+static void add_finding (struct census *self, struct bytes name, struct finding found)
+{
+    found.seconds = range_common (found.seconds, self->seconds);
+    if (found.seconds.begin >= found.seconds.end || found.count == 0)
         return;
-    self->uses[self->uses_count] =
-        (struct use){user != 0 ? user : self->uses_count, seconds, quantity, thing, (uint16_t) self->booking};
-    self->uses_count++;
-}
-
-static void add_buckets (
-    struct census *self, const struct resource_side *side, struct range buckets, uint16_t thing, uint64_t user)
-{
-    const struct opening_period hours = resource_day_period (side);
-    uint64_t step = hours.to_minute - hours.from_minute < SCHEDULE_DAY_MINUTES ? 1 : buckets.end - buckets.begin;
-    if (side->head.bucket_kind != BUCKET_KIND_NIGHT) {
-        add_use (self, thing, user, 1, schedule_seconds (&side->head, self->zone, buckets));
+    for (struct finding *known = self->findings; known < self->findings + self->count; known++) {
+        bool goes_on = known->seconds.begin <= found.seconds.end && found.seconds.begin <= known->seconds.end;
+        meter_add (2);
+        for (size_t i = 0; i < found.count && goes_on && known->seconds.begin != found.seconds.begin; i++)
+            goes_on = has_booking (known, &found.bookings[i]);
+        if (!goes_on || !bytes_equal (bytes_of (known->name, known->name_len), name))
+            continue;
+        for (size_t i = 0; i < found.count; i++)
+            add_booking (known, &found.bookings[i]);
+        known->seconds = (struct range){
+            amount_min (known->seconds.begin, found.seconds.begin), amount_max (known->seconds.end, found.seconds.end)};
         return;
     }
-    if (self->event.end > 0) {
-        user = user != 0 ? user : checksum64 (0, id_bytes (&self->bookings[self->booking]));
-        add_use (self, thing, user, 1, self->event);
+    self->is_full = self->is_full || self->count == FINDINGS_MAX;
+    found.name_len = (uint8_t) name.len;
+    memcpy (found.name, name.data, name.len);
+    if (!self->is_full)
+        self->findings[self->count++] = found;
+}
+
+static struct bytes offer_name (struct service_call *call, const struct id *id)
+{
+    const struct key key = key_entity (TABLE_OFFER, id);
+    struct offer offer;
+    return service_load (call, &key, &offer_type, &offer) ? offer.name : BYTES_LITERAL ("?");
+}
+
+static struct bytes unit_name (struct service_call *call, const struct id *offer, uint32_t number)
+{
+    struct unit unit;
+    return units_load (call, offer, number, &unit) ? unit.name : BYTES_LITERAL ("?");
+}
+
+/* ---- who has a bucket */
+
+struct holders {
+    const struct offer_head *stock;
+    uint64_t bucket;
+    struct range seconds;
+    struct finding *finding;
+};
+
+static bool holds_item (struct service_call *call, const struct holders *search, const struct reservation *booked)
+{
+    for (const struct reserve_item *item = booked->items; item < booked->items + booked->items_count; item++) {
+        const struct offer_head head = offer_head_of (call, &item->offer);
+        const struct range buckets = {item->first, item->first + reserve_item_taken (booked, item)};
+        struct offer_head line[TAKEN_LINE_MAX];
+        for (size_t i = 0, count = taken_line (call, &head, line); i < count; i++)
+            if (id_equal (&line[i].offer, &search->stock->offer) &&
+                range_overlaps (schedule_seconds (&head, days_zone (call, &head.provider), buckets), search->seconds))
+                return true;
     }
-    for (uint64_t day = buckets.begin; day < buckets.end; day += step)
-        add_use (self, thing, user, 1,
-            (struct range){schedule_time_s (self->zone, day, hours.from_minute),
-                schedule_time_s (self->zone, day + step - 1, hours.to_minute)});
-}
-
-static void add_named (
-    struct census *self, const struct resource_side *side, struct range buckets, struct bytes name, uint64_t user)
-{
-    struct id owner;
-    uint32_t number;
-    add_buckets (self, side, buckets, thing_of (self, THING_NAMED, &side->head.offer, name), user);
-    if (units_locate (self->call, self->provider, name, &owner, &number))
-        add_buckets (self, side, buckets, thing_of (self, THING_UNITS, &owner, (struct bytes){0}), USES_MAX + number);
-}
-
-static struct resource_side side_of (const struct census *self, const struct id *offer)
-{
-    return (struct resource_side){offer_head_of (self->call, offer), resource_use_of (&self->users, offer)};
-}
-
-static bool is_own (const struct census *self, const struct offer_head *head)
-{
-    return id_equal (&head->provider, self->provider) && calendar_bucket_s (head) > 0;
-}
-
-static void add_kept (struct census *self, struct resource_side side, struct range buckets, uint64_t user)
-{
-    for (size_t i = 0; i < self->users.former_count; i++) {
-        const struct former_use *former = &self->users.former[i];
-        if (!offer_is_overnight (&side.head))
-            side.use = (struct resource_use){.has_day_period = true, .day_period = former->day_period};
-        for (struct resource_kept row = {0};
-             taken_from (&side.head, &former->offer) && resource_kept_next (self->call, former, buckets, &row);)
-            for (size_t k = 0;
-                 k < former->resources_count && id_equal (&row.reservation, &self->bookings[self->booking]); k++)
-                add_named (self, &side, row.buckets, former->resources[k], user);
-    }
+    return false;
 }
 
 /* An upgraded booking is counted by its stays alone. */
-static void add_item (struct census *self, const struct reservation *booked, const struct reserve_item *item,
-    const struct unit_booking *stays)
+static enum service_row add_holder (struct service_call *call, void *argument, const struct id *id)
 {
-    const struct resource_side side = side_of (self, &item->offer);
-    const struct range buckets = {item->first, item->first + reserve_item_taken (booked, item)};
-    const uint64_t user = checksum64 (0, id_bytes (id_is_zero (&side.head.quota) ? &item->offer : &side.head.quota));
-    struct offer_head line[TAKEN_LINE_MAX];
-    bool is_upgraded = false;
-    if (!is_own (self, &side.head) || buckets.begin == buckets.end)
-        return;
-    for (size_t i = 0; i < side.use.resources_count; i++)
-        add_named (self, &side, buckets, side.use.resources[i], user);
-    add_kept (self, side, buckets, user);
-    for (size_t i = 0; i < stays->stays_count; i++)
-        is_upgraded = is_upgraded || units_is_upgraded (&stays->stays[i]);
-    for (size_t i = 0, count = is_upgraded ? 0 : taken_line (self->call, &side.head, line); i < count; i++)
-        add_use (self, thing_of (self, THING_STOCK, &line[i].offer, (struct bytes){0}), 0, reserve_item_quantity (item),
-            schedule_seconds (&side.head, self->zone, buckets));
-}
-
-static void add_stay (struct census *self, const struct unit_stay *stay, size_t place)
-{
-    const struct units_occupant at = units_occupant_of (&self->bookings[self->booking], stay, place);
-    struct resource_side side = side_of (self, &stay->places[place].offer);
-    const struct range buckets = {at.begin, at.end};
-    struct unit unit;
-    if (!is_own (self, &side.head) || at.begin == at.end)
-        return;
-    const struct opening_period hours = resource_kept_hours (self->call, &at.reservation, &stay->offer, buckets);
-    if (hours.to_minute > 0)
-        side.use = (struct resource_use){.has_day_period = true, .day_period = hours};
-    if (at.units.count == 0 && units_offer_has_some (self->call, &side.head))
-        add_buckets (self, &side, buckets, thing_of (self, THING_UNITS, &side.head.offer, (struct bytes){0}), 0);
-    for (size_t i = 0; i < at.units.count; i++)
-        if (units_load (self->call, &side.head.offer, at.units.numbers[i], &unit) && !unit.removed)
-            add_named (self, &side, buckets, unit.name, 0);
-}
-
-static void find_event (void *argument, struct resource_event event)
-{
-    struct census *self = argument;
-    if (id_equal (&event.reservation, &self->bookings[self->booking]))
-        self->event = event.seconds;
-}
-
-static void add_booking (struct census *self)
-{
-    size_t mark = self->call->arena->used;
+    const struct holders *search = argument;
     struct reservation booked;
     struct unit_booking stays;
-    if (reserve_load (self->call, &self->bookings[self->booking], &booked) && reserve_takes_inventory (&booked)) {
-        units_booking_load (self->call, &booked.reservation, &stays);
-        self->event = (struct range){0};
-        if (booked.has_calendar)
-            resource_events_each (self->call, &booked.items->offer, find_event, self);
-        for (size_t i = 0; i < booked.items_count; i++)
-            add_item (self, &booked, &booked.items[i], &stays);
-        for (size_t i = 0; i < stays.stays_count; i++)
-            for (size_t place = 0; place < stays.stays[i].places_count; place++)
-                add_stay (self, &stays.stays[i], place);
-    }
-    self->call->arena->used = mark;
-}
-
-/* ---- where there are too many */
-
-static int compare (uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
-static int compare_uses (const void *left, const void *right)
-{
-    const struct use *a = left, *b = right;
-    return 8 * compare (a->thing, b->thing) + 4 * compare (a->user, b->user) +
-           2 * compare (a->seconds.begin, b->seconds.begin) + compare (a->booking, b->booking);
-}
-
-static int compare_edges (const void *left, const void *right)
-{
-    return compare (((const struct edge *) left)->time_s, ((const struct edge *) right)->time_s);
-}
-
-static int compare_conflicts (const void *left, const void *right)
-{
-    const struct conflict *a = left, *b = right;
-    return a->starts_ms != b->starts_ms ? compare (a->starts_ms, b->starts_ms) : bytes_compare (a->name, b->name);
-}
-
-static int64_t limit_of (struct census *self, const struct thing *thing, uint64_t time_s)
-{
-    if (thing->kind == THING_NAMED)
-        return 1;
-    const struct offer_head head = offer_head_of (self->call, &thing->offer);
-    size_t mark = self->call->arena->used;
-    uint64_t bucket = calendar_bucket (self->call, &head, time_s * 1000);
-    struct counter_bucket units = {.total = head.overbooking + (thing->kind == THING_STOCK ? head.capacity : 0)};
-    struct units_layout layout = {0};
-    if (thing->kind == THING_UNITS)
-        units_layout_load (self->call, &head.offer, 0, &layout);
-    else if (offer_has_range (&head, bucket, 1))
-        counter_read (self->call, &head, (uint32_t) bucket, 1, &units);
-    for (size_t i = 0; i < layout.count; i++)
-        units.total += !layout.specs[i].removed;
-    self->call->arena->used = mark;
-    return units.total;
-}
-
-static struct bytes name_of (struct service_call *call, struct thing *thing)
-{
-    struct key key = key_entity (TABLE_OFFER, &thing->offer);
-    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
-    size_t mark = call->arena->used;
-    struct offer offer = {.name = bytes_of (thing->name, thing->name_len)};
-    if (thing->kind != THING_NAMED)
-        (void) service_load (call, &key, &offer_type, &offer);
-    memcpy (name, offer.name.data, offer.name.len);
-    call->arena->used = mark;
-    return bytes_of (name, offer.name.len);
-}
-
-static void report (struct census *self, const struct use *uses, size_t count, uint64_t time_s)
-{
-    struct service_call *call = self->call;
-    if (self->reply.conflicts_count == CONFLICTS_REPLY_CONFLICTS_COUNT_MAX) {
-        self->reply.unlisted++;
-        return;
-    }
-    struct conflict *row = &self->reply.conflicts[self->reply.conflicts_count++];
-    *row = (struct conflict){.name = name_of (call, &self->things[uses->thing]),
-        .starts_ms = time_s * 1000,
-        .bookings = service_alloc (call, CONFLICT_BOOKINGS_COUNT_MAX * sizeof *row->bookings)};
-    for (size_t i = 0; i < count; i++) {
-        const struct id *id = &self->bookings[uses[i].booking];
-        bool is_new = range_overlaps (uses[i].seconds, (struct range){time_s, time_s + 1});
-        for (size_t k = 0; k < row->bookings_count && is_new; k++)
-            is_new = !id_equal (&row->bookings[k].reservation, id);
-        row->more = row->more || (is_new && row->bookings_count == CONFLICT_BOOKINGS_COUNT_MAX);
-        if (is_new && !row->more)
-            row->bookings[row->bookings_count++] = (struct conflict_booking){
-                *id, reserve_reference (call, id), reserve_guest_name (call, id, self->provider)};
-    }
-}
-
-static void check_thing (struct census *self, const struct use *uses, size_t count)
-{
-    size_t edges = 0;
-    for (uint64_t i = 0, counted_s = 0; i < count; i++) {
-        uint64_t from_s = amount_max (uses[i].seconds.begin, i > 0 && uses[i].user == uses[i - 1].user ? counted_s : 0);
-        counted_s = amount_max (from_s, uses[i].seconds.end);
-        self->edges[edges++] = (struct edge){from_s, uses[i].quantity};
-        self->edges[edges++] = (struct edge){counted_s, -(int64_t) uses[i].quantity};
-    }
-    qsort (self->edges, edges, sizeof *self->edges, compare_edges);
-    int64_t load = 0;
-    bool grows = false;
-    for (size_t i = 0; i + 1 < edges; i++) {
-        const struct edge *edge = &self->edges[i];
-        load += edge->change;
-        grows = grows || edge->change > 0;
-        if (edge[1].time_s == edge->time_s)
-            continue;
-        if (grows && load > limit_of (self, &self->things[uses->thing], edge->time_s))
-            report (self, uses, count, edge->time_s);
-        grows = false;
-    }
-}
-
-/* ---- pages of days */
-
-static enum service_row add_id (struct service_call *call, void *argument, const struct id *id)
-{
-    struct census *self = argument;
-    (void) call;
-    self->bookings[self->bookings_count++] = *id;
+    bool holds = false, is_upgraded = false;
+    if (!reserve_load (call, id, &booked) || !reserve_takes_inventory (&booked))
+        return SERVICE_ROW_SKIPPED;
+    units_booking_load (call, id, &stays);
+    for (const struct unit_stay *stay = stays.stays; stay < stays.stays + stays.stays_count; stay++)
+        for (size_t place = 0; place < stay->places_count; place++) {
+            const struct units_occupant at = units_occupant_of (id, stay, place);
+            const struct offer_head head = offer_head_of (call, &stay->places[place].offer);
+            is_upgraded = is_upgraded || units_is_upgraded (stay);
+            holds = holds || (taken_from (&head, &search->stock->offer) && at.begin <= search->bucket &&
+                                 search->bucket < at.end);
+        }
+    if (holds || (!is_upgraded && holds_item (call, search, &booked)))
+        add_booking (search->finding, id);
     return SERVICE_ROW_SKIPPED;
 }
 
-/* False if these days are too much for one page. A night ends on the day after its own. */
+static struct finding find_holders (struct census *self, const struct offer_head *stock, uint64_t bucket)
+{
+    struct finding found = {.seconds = schedule_seconds (stock, self->zone, (struct range){bucket, bucket + 1})};
+    struct holders search = {stock, bucket, found.seconds, &found};
+    struct reserve_walk walk = {.page = &(struct service_page){0}, .visit = add_holder, .argument = &search};
+    const uint64_t day = schedule_day (stock, self->zone, bucket);
+    reserve_walk_days (self->call, &walk, self->provider, day, day);
+    self->is_full = self->is_full || walk.token.len > 0;
+    return found;
+}
+
+static void add_rival_holder (
+    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *id)
+{
+    (void) rival;
+    (void) seconds;
+    add_booking (argument, id);
+}
+
+/* ---- more than there is */
+
+static void report_excess (struct census *self, const struct offer_head *head, uint64_t bucket, const struct load *load)
+{
+    struct service_call *call = self->call;
+    struct finding found = find_holders (self, head, bucket);
+    const struct range buckets = {bucket, bucket + 1};
+    struct resources *resources = load->units_left < 0 ? load_open_resources (call, head, &view) : NULL;
+    struct load_survey survey;
+    if (resources != NULL) {
+        resources->witness = add_rival_holder;
+        resources->witness_argument = &found;
+        load_survey (call, head, resources, buckets, &view.claims, &survey);
+        found.seconds = resources_seconds (resources, &resources->own, buckets);
+    }
+    add_finding (self, offer_name (call, &head->offer), found);
+}
+
+/* Beds in dormitories are sold so on purpose, so no sale is refused for it. They say that they are for one person. */
+static bool is_whole_house (const struct resources *resources)
+{
+    size_t rooms = 0;
+    for (const struct resource_rival *rival = resources->rivals; rival != NULL; rival = rival->next)
+        rooms += rival->unit < UNITS_MAX && rival->side->former == NULL && offer_is_overnight (&rival->side->head);
+    const struct offer_head *head = &resources->own.head;
+    return rooms > 1 && offer_is_overnight (head) && head->people != 1 && id_is_zero (&head->quota) &&
+           (head->features & OFFER_HAS_UNITS) == 0;
+}
+
+static void report_shared_house (struct census *self, const struct resources *resources, uint64_t night)
+{
+    struct finding found = find_holders (self, &resources->own.head, night);
+    found.seconds = resources_seconds (resources, &resources->own, (struct range){night, night + 1});
+    if (found.count > 1)
+        add_finding (self, offer_name (self->call, &resources->own.head.offer), found);
+}
+
+/* ---- two bookings of one resource */
+
+struct overlap {
+    struct census *census;
+    const struct resources *resources;
+    struct range seconds;
+    const struct finding *holders;
+};
+
+static void report_overlap (
+    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *id)
+{
+    const struct overlap *own = argument;
+    struct service_call *call = own->census->call;
+    const struct resource_side *side = rival->side, *own_side = &own->resources->own;
+    const struct resource_use former = {.resources = side->former != NULL ? side->former->resources : NULL,
+        .resources_count = side->former != NULL ? side->former->resources_count : 0};
+    const size_t mark = call->arena->used;
+    struct finding found = *own->holders;
+    size_t names = 0;
+    found.seconds = range_common (seconds, own->seconds);
+    add_booking (&found, id);
+    for (size_t i = 0; found.count > 1 && rival->unit == rival->own_unit && i < own_side->use.resources_count; i++)
+        if (resource_use_names (&side->use, own_side->use.resources[i]) ||
+            resource_use_names (&former, own_side->use.resources[i])) {
+            add_finding (own->census, own_side->use.resources[i], found);
+            names++;
+        }
+    if (found.count > 1 && names == 0)
+        add_finding (own->census,
+            rival->unit < UNITS_MAX ? unit_name (call, &side->head.offer, rival->unit)
+            : rival->own_unit < UNITS_MAX
+                ? unit_name (call, &own_side->head.offer, rival->own_unit)
+                : offer_name (call, id_is_zero (&own_side->head.quota) ? &own_side->head.offer : &own_side->head.quota),
+            found);
+    call->arena->used = mark;
+}
+
+static void report_overlaps (
+    struct census *self, struct resources resources, uint32_t unit, struct range bucket, const struct finding *holders)
+{
+    struct overlap own = {self, &resources, resources_seconds (&resources, &resources.own, bucket), holders};
+    resources.witness = report_overlap;
+    resources.witness_argument = &own;
+    (void) resources_first_taken (&resources, unit, bucket);
+}
+
+static void check_units (struct census *self, const struct resources *resources, struct range buckets)
+{
+    const struct offer_head *head = &resources->own.head;
+    struct load_survey survey;
+    struct units_occupant stay;
+    load_survey (self->call, head, resources, buckets, &view.claims, &survey);
+    for (uint32_t unit = 0; unit < survey.units; unit++)
+        for (uint32_t bits = survey.occupied[unit] & survey.lent[unit]; bits != 0; bits &= bits - 1) {
+            const uint64_t bucket = load_page_of (buckets.begin).begin + (unsigned) __builtin_ctz (bits);
+            if (units_occupant_next (self->call, &head->offer, unit, bucket, &stay) && !id_is_zero (&stay.reservation))
+                report_overlaps (self, *resources, unit, (struct range){bucket, bucket + 1},
+                    &(struct finding){.count = 1, .bookings = {stay.reservation}});
+        }
+}
+
+struct events {
+    struct census *census;
+    const struct resources *resources;
+};
+
+static void check_event (void *argument, const struct claims *owner, const struct claim *event)
+{
+    const struct events *events = argument;
+    struct range day;
+    const struct resources timed = resources_at_times (events->resources, event->seconds, &day);
+    (void) owner;
+    if (!id_is_zero (&event->reservation) && range_overlaps (event->seconds, events->census->seconds))
+        report_overlaps (events->census, timed, RESOURCE_WHOLE, day,
+            &(struct finding){.count = 1, .bookings = {event->reservation}});
+}
+
+/* ---- offers, and pages of days */
+
+/* What a quota lacks is reported for that quota. */
+static void check_page (
+    struct census *self, const struct offer_head *head, const struct resources *resources, struct range buckets)
+{
+    struct service_call *call = self->call;
+    const struct id host = taken_host (call, head).offer;
+    struct load loads[PAGE];
+    inventory_load (call, head, RESOURCE_WHOLE, buckets, &view, loads);
+    for (uint64_t at = buckets.begin, mark = call->arena->used; at < buckets.end; at++, call->arena->used = mark) {
+        const struct load *load = &loads[at - buckets.begin];
+        const bool is_top = id_is_zero (&head->quota) && (head->features & OFFER_HAS_LOOSE_QUOTA) != 0;
+        if (load->stock_left < 0 || (is_top && load->quota_left < 0) ||
+            (load->units_left < 0 && id_equal (&host, &head->offer)))
+            report_excess (self, head, at, load);
+        if (resources != NULL && load->sold > 1 && is_whole_house (resources))
+            report_shared_house (self, resources, at);
+        if (resources != NULL && load->sold > 0 && load->is_taken) {
+            const struct finding holders = find_holders (self, head, at);
+            report_overlaps (self, *resources, RESOURCE_WHOLE, (struct range){at, at + 1}, &holders);
+        }
+    }
+    if (resources != NULL && (head->features & OFFER_HAS_UNITS) != 0)
+        check_units (self, resources, buckets);
+}
+
+/* A night ends on the day after its own. */
+static void check_offer (struct census *self, const struct offer_head *head)
+{
+    struct service_call *call = self->call;
+    const struct resources *resources = load_open_resources (call, head, &view);
+    const struct range buckets = {
+        amount_less (calendar_bucket (call, head, self->seconds.begin * 1000), head->bucket_kind == BUCKET_KIND_NIGHT),
+        amount_min (calendar_bucket (call, head, self->seconds.end * 1000 - 1), BUCKET_NUMBER_MAX) + 1};
+    const struct key prefix = key_entity (TABLE_COUNTER, &head->offer);
+    struct key at = prefix;
+    if (buckets.begin >= PAGE)
+        key_u32 (&at, (uint32_t) (buckets.begin / PAGE - 1));
+    for (const size_t mark = call->arena->used; !self->is_full && rows_next (call->state, prefix, &at);
+         call->arena->used = mark) {
+        const struct range part =
+            range_common (buckets, load_page_of ((uint64_t) counter_page_number (key_of (&at)) * PAGE));
+        if (part.begin >= part.end)
+            break;
+        check_page (self, head, resources, part);
+        self->is_full = self->is_full || meter.used > self->work_end;
+    }
+    if (resources != NULL && offer_is_by_day (head))
+        claims_each (call, head, &view.claims, check_event, &(struct events){self, resources});
+}
+
+/* False if these days are too much for one page. */
 static bool check_days (struct census *self, struct range days)
 {
-    struct reserve_walk walk = {.page = &(struct service_page){0}, .visit = add_id, .argument = self};
-    self->bookings_count = self->things_count = self->uses_count = self->reply.conflicts_count = self->reply.unlisted =
-        0;
-    memset (self->things, 0, sizeof self->things);
-    self->seconds = (struct range){amount_max (schedule_time_s (self->zone, days.begin, 0), self->call->time_ms / 1000),
+    struct service_call *call = self->call;
+    const size_t mark = call->arena->used;
+    self->count = 0;
+    self->is_full = false;
+    self->work_end = days.end - days.begin > 1 ? meter.used + WORK_MAX : UINT64_MAX;
+    self->seconds = (struct range){amount_max (schedule_time_s (self->zone, days.begin, 0), call->time_ms / 1000),
         schedule_time_s (self->zone, days.end, 0)};
-    reserve_walk_days (self->call, &walk, self->provider, amount_less (days.begin, 1), days.end - 1);
-    self->is_full = walk.token.len > 0;
-    for (self->booking = 0; self->booking < self->bookings_count && !self->is_full; self->booking++)
-        add_booking (self);
-    qsort (self->uses, self->uses_count, sizeof *self->uses, compare_uses);
-    for (size_t first = 0, end = 0; first < self->uses_count && !self->is_full; first = end) {
-        while (end < self->uses_count && self->uses[end].thing == self->uses[first].thing)
-            end++;
-        check_thing (self, self->uses + first, end - first);
+    for (struct id offer = {{0}}; !self->is_full && counter_next_offer (call, self->provider, TABLE_COUNTER, &offer);
+         call->arena->used = mark) {
+        const struct offer_head head = offer_head_of (call, &offer);
+        if (calendar_bucket_s (&head) > 0 && self->seconds.begin < self->seconds.end)
+            check_offer (self, &head);
     }
-    return !self->is_full && self->reply.unlisted == 0;
+    return !self->is_full && self->count <= CONFLICTS_REPLY_CONFLICTS_COUNT_MAX;
+}
+
+static int compare_findings (const void *left, const void *right)
+{
+    const struct finding *a = left, *b = right;
+    return a->seconds.begin != b->seconds.begin
+               ? (a->seconds.begin > b->seconds.begin) - (a->seconds.begin < b->seconds.begin)
+               : bytes_compare (bytes_of (a->name, a->name_len), bytes_of (b->name, b->name_len));
+}
+
+static struct conflict describe (const struct census *self, const struct finding *found)
+{
+    struct service_call *call = self->call;
+    struct conflict row = {.name = bytes_of (found->name, found->name_len),
+        .starts_ms = found->seconds.begin * 1000,
+        .bookings = service_alloc (call, found->count * sizeof *row.bookings),
+        .bookings_count = found->count,
+        .more = found->more};
+    for (size_t i = 0; i < found->count; i++)
+        row.bookings[i] = (struct conflict_booking){found->bookings[i], reserve_reference (call, &found->bookings[i]),
+            reserve_guest_name (call, &found->bookings[i], self->provider)};
+    return row;
 }
 
 static struct conflicts_reply find (struct service_call *call, const struct id *provider, uint64_t first_day)
 {
     static const uint64_t spans[] = {DAY_NUMBER_MAX, 64, 8, 1};
     struct census *self = service_alloc (call, sizeof *self);
-    struct conflicts_reply *reply = &self->reply;
+    struct conflicts_reply reply = {0};
+    const bool was_for_portal = call->for_portal;
     self->call = call;
     self->provider = provider;
     self->zone = days_zone (call, provider);
-    *reply = (struct conflicts_reply){
-        .conflicts = service_alloc (call, CONFLICTS_REPLY_CONFLICTS_COUNT_MAX * sizeof *reply->conflicts)};
-    resource_users_load (call, provider, &self->users);
     first_day = amount_max (first_day, schedule_minute (self->zone, call->time_ms / 1000) / SCHEDULE_DAY_MINUTES);
-    for (size_t i = 0, mark = call->arena->used; i < sizeof spans / sizeof *spans; i++) {
-        call->arena->used = mark;
-        reply->next_day = amount_min (first_day + spans[i], DAY_NUMBER_MAX + 1);
-        if (check_days (self, (struct range){first_day, reply->next_day}))
+    call->for_portal = true; /* which leaves out the blocks of calendars that have no claims yet */
+    for (size_t i = 0; i < sizeof spans / sizeof *spans; i++) {
+        reply.next_day = amount_min (first_day + spans[i], DAY_NUMBER_MAX + 1);
+        if (check_days (self, (struct range){first_day, reply.next_day}))
             break;
     }
-    reply->has_next_day = reply->next_day <= DAY_NUMBER_MAX;
-    reply->has_unchecked = reply->unchecked = self->is_full || !reserve_lookup_is_complete (call->state);
-    qsort (reply->conflicts, reply->conflicts_count, sizeof *reply->conflicts, compare_conflicts);
-    return *reply;
+    call->for_portal = was_for_portal;
+    reply.has_next_day = reply.next_day <= DAY_NUMBER_MAX;
+    reply.has_unchecked = reply.unchecked = self->is_full || !reserve_lookup_is_complete (call->state);
+    reply.conflicts_count = amount_min (self->count, CONFLICTS_REPLY_CONFLICTS_COUNT_MAX);
+    reply.unlisted = self->count - reply.conflicts_count;
+    reply.conflicts = service_alloc (call, reply.conflicts_count * sizeof *reply.conflicts);
+    qsort (self->findings, self->count, sizeof *self->findings, compare_findings);
+    for (size_t i = 0; i < reply.conflicts_count; i++)
+        reply.conflicts[i] = describe (self, &self->findings[i]);
+    return reply;
 }
 
 void conflicts_read (struct service_call *call)

@@ -1,4 +1,4 @@
-/* Finds real things that are given out twice, from the bookings and the set-up alone. It shares no logic with a sale.
+/* Lists where the load (inventory/units/load.h) exceeds its limit, with the names of the things and bookings.
  *
  * Module: booking/conflicts, pure; internal to the services. */
 #ifndef MAITRED_NODE_SERVICES_BOOKING_CONFLICTS_CONFLICTS_H

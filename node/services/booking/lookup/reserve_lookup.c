@@ -190,8 +190,10 @@ void reserve_lookup_store (struct service_call *call, const struct reservation *
     struct reservation stored = *reservation;
     stored.has_changed_ms = stored.history[stored.history_count - 1].at_ms < call->time_ms;
     stored.changed_ms = call->time_ms;
-    if (stored.has_calendar && !call->for_portal && call->freed != NULL)
-        call->freed->portal_booking = stored.reservation;
+    struct freed_offers *freed = call->freed;
+    if (stored.has_calendar && !call->for_portal && freed != NULL &&
+        freed->portal_bookings_count < sizeof freed->portal_bookings / sizeof *freed->portal_bookings)
+        freed->portal_bookings[freed->portal_bookings_count++] = stored.reservation;
     update_rows (call, &stored);
     reserve_put (call, &stored);
 }

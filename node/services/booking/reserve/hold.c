@@ -39,6 +39,8 @@ static uint64_t due_ms (const struct reservation *reservation)
     maitre_assert (waits (reservation) || reservation->state == RESERVE_STATE_HELD);
     if (reservation->turn_until_ms > 0)
         return reservation->turn_until_ms;
+    if (waits (reservation) && reservation->has_retry_ms)
+        return reservation->retry_ms;
     return waits (reservation) ? reservation->waits_until_ms : reservation->hold_expires_ms;
 }
 

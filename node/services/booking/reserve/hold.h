@@ -27,6 +27,9 @@ void hold_limit (struct hold_limits *limits, const struct offer_head *head);
 /* The same where somebody's answer is waited for: the provider's to a request, the guest's to a place from the waiting list. */
 void hold_limit_answer (struct hold_limits *limits, const struct offer_head *head, uint64_t default_ms);
 
+/* `until_ms`, or the end of the first of these items that has yet to end, if that is earlier. */
+uint64_t hold_deadline (struct service_call *call, const struct reserve_item *items, size_t count, uint64_t until_ms);
+
 /* How long a request may hold these offers: those that need no approval allow it no longer than a hold. UINT64_MAX: all
  * of them need approval. */
 uint64_t hold_request_most_ms (const struct offer_head *heads, size_t count);

@@ -73,6 +73,8 @@ static void expire_rows (struct service_call *call, const struct key *from, cons
         pages += pages_of (&reservation);
         if (reservation.turn_until_ms > 0)
             waiting_end_turn (call, &reservation);
+        else if (reservation.stage == RESERVE_STAGE_WAITING && reservation.has_retry_ms)
+            waiting_retry (call, &reservation);
         else if (reservation.stage == RESERVE_STAGE_WAITING)
             waiting_end (call, &reservation, &nobody);
         else

@@ -3,6 +3,7 @@
 #include "node/services/base/amount.h"
 #include "node/services/booking/reserve/reserve.h"
 
+#include "node/services/booking/reserve/reserve_warning.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/booking/stay/fee.h"
 #include "node/services/messaging/events/events.h"
@@ -59,6 +60,9 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
     reply.has_decimals = true;
     reply.decimals = offer_decimals (reservation->currency);
     answer_own_share (call, reservation, &reply);
+    const char *warning = reserve_warning (call, reservation);
+    reply.has_warning = warning != NULL;
+    reply.warning = bytes_text (warning != NULL ? warning : "");
     reply.has_cursor = true;
     reply.cursor = events_behind (call);
     if (reply.has_place)

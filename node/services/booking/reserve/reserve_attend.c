@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
 #define BIT(stage) (1U << (stage))
@@ -159,8 +160,10 @@ static bool take_again (struct service_call *call, struct reservation *booked, u
     struct reservation after = *booked;
     reserve_stages_put (&after, stages);
     reserve_units_plan (call, plan, &after);
-    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
-        counter_refuse (call, &shortage, NULL);
+    if (PLANTED (UNCHECKED_UNDO))
+        return true;
+    if (load_plan_stock (plan, &shortage) != COUNTER_FITS) {
+        load_refuse (call, &shortage, NULL);
         return false;
     }
     return reserve_units_check (call, &after);

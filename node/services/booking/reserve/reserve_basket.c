@@ -12,6 +12,7 @@
 
 #include "node/services/inventory/stock/sale_window.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
@@ -226,13 +227,13 @@ bool reserve_basket_take (struct service_call *call, const struct reserve_basket
             plan, &basket->heads[i], item->first, reserve_item_count (item), held ? units : 0, held ? 0 : units);
     }
     struct counter_shortage shortage;
-    if (call->damaged || counter_plan_check (plan, &shortage) == COUNTER_FITS)
+    if (call->damaged || load_plan_check (plan, &shortage) == COUNTER_FITS)
         return !call->damaged && seating_pacing_check (call, basket->items, basket->count, own) &&
                reserve_guest_may_take (call, basket, own) && comes_after_turns (call, basket, own);
     maitre_assert (shortage.verdict != COUNTER_FITS);
     struct counter_places places = {0};
     if (shortage.verdict == COUNTER_SOLD_OUT)
         find_places (call, basket, &shortage, own, &places);
-    counter_refuse (call, &shortage, &places);
+    load_refuse (call, &shortage, &places);
     return false;
 }

@@ -4,6 +4,7 @@
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/units/load.h"
 
 struct search {
     const struct change_request_move *move;
@@ -101,8 +102,8 @@ void reserve_change_request_settle (struct service_call *call, const struct id *
     struct counter_plan *plan = counter_plan_new (call, &asked.customer);
     struct reservation again = asked;
     again.lent = false;
-    if (!is_moved && reserve_plan_items (call, plan, &again, 1) &&
-        counter_plan_stock (plan, &shortage) == COUNTER_FITS && reserve_units_fit (call, &again, &problem))
+    if (!is_moved && reserve_plan_items (call, plan, &again, 1) && load_plan_stock (plan, &shortage) == COUNTER_FITS &&
+        reserve_units_fit (call, &again, &problem))
         set_lent (call, asked, false);
     else
         (void) draft_run (

@@ -1,6 +1,7 @@
 /* reserve.Create: takes units of every item, or of none. */
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/base/amount.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/hold.h"
@@ -78,6 +79,9 @@ static void limit_request (
     struct service_call *call, const struct reserve_basket *basket, struct reservation *request, bool *cut)
 {
     uint64_t most_ms = basket->asks ? hold_request_most_ms (basket->heads, basket->count) : UINT64_MAX;
+    if (request->has_hold_expires_ms)
+        most_ms = amount_min (
+            most_ms, hold_deadline (call, basket->items, basket->count, request->hold_expires_ms) - call->time_ms);
     bool shortened = hold_shorten (call, request, most_ms);
     *cut = *cut || (shortened && ((const struct reserve_create_request *) call->request)->has_hold_ttl_ms);
 }
@@ -243,7 +247,8 @@ void reserve_create_apply (struct service_call *call)
     }
     enum reserve_state state = reserve_state_of (reservation.stage);
     struct counter_plan *plan = counter_plan_new (call, &customer);
-    if (waits ? !waiting_begin (call, basket, &reservation) : !reserve_basket_take (call, basket, plan, state, NULL))
+    if (waits ? !waiting_begin (call, basket, &reservation)
+              : !PLANTED (UNCHECKED_CREATE) && !reserve_basket_take (call, basket, plan, state, NULL))
         return;
 
     if (!reserve_parts_lack_nothing (call, &shares, &reservation))
@@ -268,7 +273,7 @@ void reserve_create_apply (struct service_call *call)
     maitre_assert (reservation.history_count == 1);
     maitre_assert (id_hash (&reservation.reservation) == id_hash (&reservation.items[0].offer));
     if ((request->has_unit && !reserve_units_check_choice (call, &reservation)) ||
-        (!waits && !reserve_units_check (call, &reservation)))
+        (!waits && !PLANTED (UNCHECKED_CREATE) && !reserve_units_check (call, &reservation)))
         return;
     contact_metadata_commit (call, &metadata);
     reserve_store (call, &reservation);

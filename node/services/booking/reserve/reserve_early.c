@@ -3,6 +3,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/units/load.h"
 
 /* The first stay at a provider's tables, and how far it moves. A later meal of the same reservation keeps its time. */
 struct shift {
@@ -74,7 +75,7 @@ static struct reservation shifted (
 
 static void refuse_taken (struct service_call *call, const struct shift *shift, const struct counter_shortage *shortage)
 {
-    if (counter_in_doubt (call, shortage))
+    if (load_in_doubt (call, shortage))
         return;
     struct refusal refusal = {
         .has_offer = true, .offer = shortage->offer, .has_bucket = true, .bucket = shortage->bucket};
@@ -102,7 +103,7 @@ static bool move_stay (
     reserve_units_plan (call, plan, &waiting);
     if (!reserve_plan_items (call, plan, booked, -1) || !reserve_plan_items (call, plan, &after, 1))
         return false;
-    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
+    if (load_plan_stock (plan, &shortage) != COUNTER_FITS) {
         refuse_taken (call, shift, &shortage);
         return false;
     }

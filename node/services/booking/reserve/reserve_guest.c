@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/zone/guest_allowance.h"
 
@@ -269,7 +270,7 @@ static bool check_item (struct service_call *call, const struct demand *demand, 
     if (!offer_has_range (head, item->first, reserve_item_count (item))) {
         struct counter_shortage shortage = {
             .verdict = COUNTER_OUT_OF_RANGE, .offer = head->offer, .bucket = (uint32_t) item->first};
-        counter_refuse (call, &shortage, NULL);
+        load_refuse (call, &shortage, NULL);
         return false;
     }
     struct excess excess = excess_of_item (call, demand, i, head);

@@ -270,13 +270,14 @@ static void move (struct service_call *call)
     if (reserve_units_concern (call, &old))
         reserve_units_plan (call, plan, &moved);
     if (!reserve_plan_items (call, plan, &old, -1) || !reserve_freed_plan (call, plan, &moved, -1) ||
-        (old.items_count + shares.count > 0 &&
+        (old.items_count + shares.count > 0 && !PLANTED (UNCHECKED_MOVE) &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
     if (!reserve_parts_lack_nothing (call, &shares, &moved) || !price (call, &old, &part, &shares, basket, &moved) ||
         !reserve_parts_add (call, &shares, &moved))
         return;
-    if ((request->has_unit && !reserve_units_check_choice (call, &moved)) || !reserve_units_check (call, &moved))
+    if ((request->has_unit && !reserve_units_check_choice (call, &moved)) ||
+        (!PLANTED (UNCHECKED_MOVE) && !reserve_units_check (call, &moved)))
         return;
     if (!reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !(request->as_if_paid && call->is_trial) &&

@@ -51,7 +51,9 @@ struct reserve_basket *reserve_reinstate_open (
             "the offer has got another currency since the cancellation; make a new booking", "reservation");
         return NULL;
     }
-    return reserve_basket_take (call, basket, plan, RESERVE_STATE_CONFIRMED, NULL) ? basket : NULL;
+    return PLANTED (UNCHECKED_REINSTATE) || reserve_basket_take (call, basket, plan, RESERVE_STATE_CONFIRMED, NULL)
+               ? basket
+               : NULL;
 }
 
 void reserve_reinstate_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
@@ -124,7 +126,8 @@ bool reserve_reinstate (struct service_call *call, struct reservation *booked, u
         !take_parts (call, booked))
         return false;
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
-    if (reserve_reinstate_open (call, booked, plan) == NULL || !reserve_units_check (call, booked))
+    if (reserve_reinstate_open (call, booked, plan) == NULL ||
+        (!PLANTED (UNCHECKED_REINSTATE) && !reserve_units_check (call, booked)))
         return false;
     stay_reinstate (call, booked, stages != NULL);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);

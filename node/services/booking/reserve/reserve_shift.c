@@ -4,6 +4,7 @@
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units_board.h"
 
 struct shift {
@@ -67,8 +68,8 @@ static bool shift_stock (const struct shift *shift, const struct reservation *be
         moved->stays[i].end += buckets_of (shift, &moved->stays[i].offer);
     }
     units_change_plan_upgrades (change, plan);
-    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS)
-        counter_refuse (call, &shortage, NULL);
+    if (load_plan_stock (plan, &shortage) != COUNTER_FITS)
+        load_refuse (call, &shortage, NULL);
     else if (!units_change_solve (change))
         units_refuse (call, &change->problem);
     if (call->answered)

@@ -114,7 +114,7 @@ static void make_demand (struct service_call *call, const struct reservation *re
                         (call->method == NULL || call->method->number != METHOD_NUMBER_RESERVE_MOVE);
     demand->is_part = reservation->has_whole;
     demand->is_chosen = names_items (call);
-    demand->is_prepared = demand->is_adopted = false;
+    demand->is_prepared = demand->is_adopted = demand->is_counted = false;
     demand->prepared_count = 0;
     demand->choice = choice_of (call, reservation);
     demand->count = list_items (call, reservation, demand->items);
@@ -215,6 +215,7 @@ bool reserve_units_demand (
     struct txn_prepared prepared;
     make_demand (call, reservation, demand);
     demand->is_new = false;
+    demand->is_counted = true;
     if (reservation->has_whole && service_load (call, &key, &txn_prepared_type, &prepared))
         add_prepared (call, &prepared.part, demand);
     call->arena->used = mark;

@@ -10,6 +10,7 @@
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units_board.h"
 #include "schemas/runtime/assert.h"
 
@@ -456,19 +457,20 @@ static uint64_t skip_restricted (struct restrictions *restrictions, uint64_t fir
     return first;
 }
 
-/* The first run among the next `span` buckets of which other offers have taken nothing, or where to look next. */
+/* The first run among the next `span` buckets that neither other offers nor portals have taken, or where to look next. */
 static uint64_t skip_taken (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint64_t span)
 {
-    uint32_t left[COUNTER_RUN_BUCKETS_MAX];
+    const struct load_view view = load_view_of (call);
     uint64_t begin = 0;
     if (first > UINT32_MAX - span)
         return first;
-    for (uint64_t i = 0; i < span; i++)
-        left[i] = 1;
-    units_limit_by_rivals (call, head, first, span, left);
-    for (uint64_t i = 0; i < span && i - begin < count; i++)
-        begin = left[i] > 0 ? begin : i + 1;
+    const size_t mark = call->arena->used;
+    struct load *loads = service_alloc (call, span * sizeof *loads);
+    inventory_load (call, head, RESOURCE_WHOLE, (struct range){first, first + span}, &view, loads);
+    for (uint64_t i = 0; i < span && i - begin < count; i++) /* the counters were searched already */
+        begin = loads[i].is_counted || load_left (&loads[i]) > 0 ? begin : i + 1;
+    call->arena->used = mark;
     return first + begin;
 }
 

@@ -124,6 +124,29 @@ static bool adds_sold_out (struct service_call *call, const struct sale *sale)
     return false;
 }
 
+/* Whether more than half of the hours or slots that adjoin the item has passed. A change may keep its start. */
+static bool is_mostly_over (struct service_call *call, const struct sale *sale)
+{
+    const struct offer_head *head = sale->head;
+    const struct reserve_item *item = item_of (sale);
+    const uint64_t now_s = call->time_ms / 1000;
+    struct chains stays;
+    if (!zone_on_clock (calendar_bucket_s (head)) || calendar_start_s (head, item->first) >= now_s ||
+        sale->kind == SALE_ORDER || (rights_of (call, &head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE)) != 0)
+        return false;
+    for (size_t i = 0; sale->old != NULL && i < sale->old->items_count; i++) {
+        const struct offer_head was = offer_head_of (call, &sale->old->items[i].offer);
+        if (calendar_start_s (&was, sale->old->items[i].first) == calendar_start_s (head, item->first))
+            return false;
+    }
+    chain_find (sale->items, sale->count, chain_items_of (sale->items, sale->count, &item->offer), &stays);
+    for (const struct item_chain *stay = stays.list; stay < stays.list + stays.count; stay++)
+        if ((stay->items >> sale->index & 1) != 0 && stay->first == item->first &&
+            2 * now_s > calendar_start_s (head, stay->first) + calendar_start_s (head, stay->first + stay->count))
+            return calendar_has_past (call, head);
+    return false;
+}
+
 static enum rule broken_by_adding (struct service_call *call, const struct sale *sale)
 {
     const struct offer_head *head = sale->head;
@@ -153,7 +176,8 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_QUOTA_CLOSED;
     if (head->sale_days > 0 && added_beyond_window (call, sale) != SALE_ADDS_NOTHING)
         return RULE_NOT_YET_ON_SALE;
-    return calendar_first_open (call, head, sale->added) == sale->added ? RULE_NONE : RULE_PAST;
+    return calendar_first_open (call, head, sale->added) == sale->added && !is_mostly_over (call, sale) ? RULE_NONE
+                                                                                                        : RULE_PAST;
 }
 
 /* ---- the shape of an item */

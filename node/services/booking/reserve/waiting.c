@@ -7,7 +7,9 @@
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/sale.h"
+#include "node/services/inventory/gate/final_check.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
@@ -27,9 +29,9 @@ bool waiting_is_needed (struct service_call *call, const struct reserve_basket *
     enum seating_pace pace = seating_pacing_of (call, basket->items, basket->count, NULL);
     if (pace == SEATING_PACE_TOO_LARGE)
         return false; /* waiting would not help, so it is refused */
-    if (pace == SEATING_PACE_FULL && counter_plan_check (plan, &shortage) == COUNTER_FITS)
+    if (pace == SEATING_PACE_FULL && load_plan_check (plan, &shortage) == COUNTER_FITS)
         return true;
-    if (counter_plan_check (plan, &shortage) != COUNTER_FITS)
+    if (load_plan_check (plan, &shortage) != COUNTER_FITS)
         return shortage.verdict == COUNTER_SOLD_OUT;
     struct reservation wanted = {.items = (struct reserve_item *) basket->items, .items_count = basket->count};
     struct units_problem problem;
@@ -64,7 +66,7 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
         const struct offer_head *head = &basket->heads[i];
         const struct taken_stocks stocks = taken_stocks (call, head);
         for (size_t k = 0; k < stocks.count; k++)
-            if (!has_place (call, &stocks.heads[k].offer))
+            if (!has_place (call, &stocks.heads[k].offer) || !waiting_can_come_true (call, basket, i, &stocks.heads[k]))
                 return false;
         uint64_t end_ms = ends_ms (head, basket->items[i].first, call->time_ms);
         if (end_ms < reservation->waits_until_ms)
@@ -102,7 +104,7 @@ void waiting_end (struct service_call *call, struct reservation *waiting, const 
 {
     maitre_assert (waiting->stage == RESERVE_STAGE_WAITING);
     waiting_leave_list (call, waiting);
-    waiting->has_waits_until_ms = false;
+    waiting->has_waits_until_ms = waiting->has_retry_ms = false;
     waiting->stage = RESERVE_STAGE_LEFT;
     reserve_enter (call, waiting, RESERVE_STATE_RELEASED, actor);
     reserve_store (call, waiting);
@@ -166,7 +168,7 @@ static bool plan_hold (struct service_call *call, struct reservation *held, stru
         counter_plan_add (
             plan, &head, item->first, reserve_item_count (item), (int32_t) reserve_item_quantity (item), 0);
     }
-    if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
+    if (load_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
         return false;
     if (seating_pacing_of (call, held->items, held->items_count, NULL) != SEATING_PACE_FITS)
         return false;
@@ -206,7 +208,8 @@ static void give_place (struct service_call *call, const struct reservation *wai
     held->has_waits_until_ms = held->has_turn_until_ms = false;
     held->turn_until_ms = 0;
     held->has_hold_expires_ms = true;
-    held->hold_expires_ms = call->time_ms + limits->usual_ms;
+    held->has_retry_ms = false;
+    held->hold_expires_ms = hold_deadline (call, held->items, held->items_count, call->time_ms + limits->usual_ms);
     reserve_enter (call, held, RESERVE_STATE_HELD, &nobody);
     reserve_store (call, held);
     hold_add (call, held);
@@ -284,10 +287,15 @@ static void offer_place (struct service_call *call, const struct id *id, bool is
     }
     if (waiting.has_wanted || waiting.has_whole) {
         offer_turn (call, &waiting, is_freed);
+        waiting_plan_retry (call, &waiting);
         return;
     }
     struct reservation held = waiting;
-    if (waiting.waits_until_ms > call->time_ms && plan_as_customer (call, &held, &limits) && !call->damaged)
+    if (waiting.waits_until_ms <= call->time_ms)
+        return;
+    if (!plan_as_customer (call, &held, &limits))
+        waiting_plan_retry (call, &waiting);
+    else if (!call->damaged && final_check_has_room (call, held.items, held.items_count))
         give_place (call, &waiting, &held, &limits);
 }
 

@@ -82,4 +82,16 @@ void waiting_leave_list (struct service_call *call, struct reservation *waiting)
 bool waiting_leaves_room (
     struct service_call *call, const struct reserve_item *items, size_t count, const struct reservation *old);
 
+/* ---- waiting_limits.c */
+
+/* False after refusing (TOO_MANY) to wait for more of the stock than exists during the basket's i-th item. */
+bool waiting_can_come_true (
+    struct service_call *call, const struct reserve_basket *basket, size_t i, const struct offer_head *stock);
+
+/* If the customer has limits: has them asked again when the next of their bookings no longer counts. */
+void waiting_plan_retry (struct service_call *call, struct reservation *waiting);
+
+/* When that time has come. */
+void waiting_retry (struct service_call *call, struct reservation *waiting);
+
 #endif

@@ -4,6 +4,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/waiting.h"
+#include "node/services/inventory/units/load.h"
 
 #define TURNS_MAX 64 /* that one sale looks at */
 
@@ -47,7 +48,7 @@ static bool fits (struct service_call *call, const struct reservation *wanted, c
     struct counter_shortage shortage;
     struct units_problem problem;
     return (old == NULL || reserve_plan_items (call, plan, old, -1)) && reserve_plan_items (call, plan, wanted, 1) &&
-           counter_plan_stock (plan, &shortage) == COUNTER_FITS && reserve_units_fit (call, wanted, &problem);
+           load_plan_stock (plan, &shortage) == COUNTER_FITS && reserve_units_fit (call, wanted, &problem);
 }
 
 static bool shares_provider (

@@ -10,6 +10,7 @@
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_reinstate.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/units/load.h"
 
 static enum reserve_state state_of (const struct txn_prepare_request *request)
 {
@@ -148,8 +149,8 @@ static bool has_room (struct service_call *call, const struct txn_prepared *prep
     struct counter_plan *plan = counter_plan_new (call, &taken.customer);
     if (!reserve_plan_items (call, plan, &taken, 1))
         return false;
-    if (taken.items_count > 0 && counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
-        counter_refuse (call, &shortage, NULL);
+    if (taken.items_count > 0 && load_plan_stock (plan, &shortage) != COUNTER_FITS) {
+        load_refuse (call, &shortage, NULL);
         return false;
     }
     return !call->damaged;

@@ -12,6 +12,7 @@
 #include "node/services/billing/numbering.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/units/load.h"
 
 #define ROWS_A_TIME 256
 
@@ -97,7 +98,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     const struct reservation described = part;
     reserve_freed_keep (call, &described, &part);
     struct units_problem problem;
-    if (!reserve_plan_items (call, plan, &part, 1) || counter_plan_stock (plan, &shortage) != COUNTER_FITS ||
+    if (!reserve_plan_items (call, plan, &part, 1) || load_plan_stock (plan, &shortage) != COUNTER_FITS ||
         (!reserve_units_fit (call, &part, &problem) && problem.verdict == UNITS_RESOURCE_TAKEN))
         return;
     part.state = 0;

@@ -8,6 +8,7 @@
 #include "node/services/inventory/stock/sale_window.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
 
@@ -66,6 +67,7 @@ static bool check_query (
     counter_waiting_units (call, &head.offer, query->first, count, waiting);
     uint32_t *left = service_alloc (call, count * sizeof *left);
     avail_units_left (call, &head, query->first, count, left);
+    uint32_t *claimed = load_claimed (call, &head, (struct range){query->first, query->first + count});
     bool closed = !avail_is_open (call, &head);
     uint64_t first_open = calendar_first_open (call, &head, query->first);
     uint64_t sale_end = sale_window_end (call, &head);
@@ -84,7 +86,7 @@ static bool check_query (
         reply->rows[reply->rows_count++] = (struct avail_row){
             .offer = head.offer,
             .bucket = query->first + i,
-            .total = buckets[i].total,
+            .total = buckets[i].total - claimed[i],
             .held = buckets[i].held,
             .confirmed = buckets[i].confirmed,
             .waiting = waiting[i],

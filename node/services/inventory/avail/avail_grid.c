@@ -153,14 +153,7 @@ static bool list_starts (struct service_call *call, struct grid *grid)
     grid->first = first_of_day (grid, reply->day);
     uint64_t count = first_of_day (grid, end_day) - grid->first + COUNTER_RUN_BUCKETS_MAX;
     grid->left = service_alloc (call, count * sizeof *grid->left);
-    if (grid->board != NULL) { /* the board knows the rivals */
-        memset (grid->left, UINT8_MAX, count * sizeof *grid->left);
-        const struct taken_stocks stocks = taken_stocks (call, &grid->head);
-        for (size_t k = 0; k < stocks.count; k++)
-            avail_limit_by_counter (call, &stocks.heads[k], grid->first, count, grid->left);
-    } else {
-        avail_units_left (call, &grid->head, grid->first, count, grid->left);
-    }
+    avail_units_left (call, &grid->head, grid->first, count, grid->left);
     reply->starts = service_alloc (call, AVAIL_GRID_REPLY_STARTS_COUNT_MAX * sizeof *reply->starts);
     for (uint64_t day = reply->day, bucket = grid->first; day < end_day; day++)
         for (uint64_t end = first_of_day (grid, day + 1); bucket < end; bucket++) {

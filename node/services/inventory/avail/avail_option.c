@@ -14,6 +14,7 @@
 #include "node/services/inventory/stock/dish.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/stock/usage.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
@@ -45,21 +46,23 @@ void avail_limit_by_counter (
 void avail_units_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
 {
-    dish_left_in (call, head, first, count, left);
+    const size_t mark = call->arena->used;
+    const struct load_view view = load_view_of (call);
     const struct taken_stocks stocks = taken_stocks (call, head);
+    struct load *loads = service_alloc (call, count * sizeof *loads);
+    struct range on_sale = {first, first + count};
     for (size_t k = 0; k < stocks.count; k++)
-        avail_limit_by_counter (call, &stocks.heads[k], first, count, left);
-    for (size_t k = 0, mark = call->arena->used; k < stocks.count; k++, call->arena->used = mark) {
-        const struct taken_family *family = taken_family_open (call, &stocks.heads[k], NULL);
-        for (uint64_t i = 0; family != NULL && i < count; i++) {
-            int64_t most = taken_family_left (family, first + i);
-            left[i] = most < left[i] ? (uint32_t) (most > 0 ? most : 0) : left[i];
-        }
+        on_sale = range_common (on_sale, (struct range){stocks.heads[k].first, stocks.heads[k].last + UINT64_C (1)});
+    dish_left_in (call, head, first, count, left);
+    inventory_load (call, head, RESOURCE_WHOLE, on_sale, &view, loads);
+    for (uint64_t at = first; at < first + count; at++) {
+        const int64_t most = at >= on_sale.begin && at < on_sale.end ? load_left (&loads[at - on_sale.begin]) : 0;
+        left[at - first] = most < left[at - first] ? (uint32_t) (most > 0 ? most : 0) : left[at - first];
     }
+    call->arena->used = mark;
     const struct offer_head host = taken_host (call, head);
     if (units_are_tables (&host))
         units_tables_left (call, &host, first, count, left);
-    units_limit_by_rivals (call, head, first, count, left);
 }
 
 uint32_t avail_units_throughout (
@@ -112,9 +115,9 @@ static bool check_stock (struct service_call *call, const struct offer_head *hea
     struct counter_plan *plan = counter_plan_new (call, &customer);
     struct counter_shortage shortage;
     counter_plan_add (plan, head, item->first, reserve_item_count (item), 0, (int32_t) reserve_item_quantity (item));
-    if (counter_plan_check (plan, &shortage) == COUNTER_FITS)
+    if (load_plan_check (plan, &shortage) == COUNTER_FITS)
         return true;
-    counter_refuse (call, &shortage, NULL);
+    load_refuse (call, &shortage, NULL);
     return false;
 }
 

@@ -29,4 +29,13 @@ struct counter_plan *inventory_plan (struct service_call *call, const struct inv
 /* Precondition: the change fits. Returns the number of other stays that the arrangement has moved. */
 size_t inventory_move (struct service_call *call, const struct inventory_change *change);
 
+/* Has the offer's waiting list asked again before the entry ends, although nothing was released. */
+void inventory_ask_waiting (struct service_call *call, const struct id *offer);
+
+/* Replaces the claims of a calendar on this offer, whose head may get a flag. They need not fit. */
+void inventory_claim (struct service_call *call, struct offer_head *head, const struct claims *claims);
+
+/* After a change of the provider's set-up: flags the quotas whose counters alone do not tell what is left. */
+void inventory_flag_quotas (struct service_call *call, const struct id *provider);
+
 #endif

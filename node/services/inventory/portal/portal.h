@@ -3,8 +3,8 @@
  * Module: node/services/inventory/portal, pure; internal to the services. Ownership: what is loaded lives in the call's arena.
  * maitre-worker fetches and parses a feed, and the gateway writes one. Everything between is decided here.
  *
- * An imported stay is an ordinary reservation, which the handlers of reserve.Create, Move and Cancel change. An imported
- * block lowers the capacity of nights that are free, and yields to any portal's stay.
+ * An imported stay is an ordinary reservation, which the handlers of reserve.Create, Move and Cancel change. Whatever
+ * else a portal shows as taken is a claim (stock/claim.h). Before cluster version 6 it is a block: portal_blocks.c.
  *
  * Invariants
  *   1. Only a feed that was read completely, and has some event or is confirmed to have none, frees anything.
@@ -13,7 +13,7 @@
  *   3. An export has neither the stays of its own portal nor the dates that a portal has only blocked. Either would echo.
  *   4. A calendar's `conflicts` counts the stays of its import for which portal_is_conflict holds.
  *   5. Each night that a portal shows as taken belongs to a stay, a closure, a tentative event or an echo. Unless it has
- *      a booking from that portal, it is blocked from the entry that frees it, and closed in the exports for other
+ *      a booking from that portal, it is claimed, and closed in the exports for other
  *      portals. Only a dismissed conflict and `ignore_blocks` lift this.
  *   6. An echo is not exported to a portal that shows the night itself, nor anything withheld to one that has it in a
  *      closure. Otherwise two portals that echo would keep it closed for ever, with no conflict to show it.
@@ -38,6 +38,9 @@ service_apply portal_get_read, portal_list_read;
 service_apply portal_sync_apply, portal_dismiss_apply, portal_conflicts_read, portal_export_read;
 service_recount portal_recount;
 
+/* The coming stays that the provider's portals have sold, and for which no room is left. */
+uint64_t portal_double_bookings (struct service_call *call, const struct id *provider);
+
 /* A calendar with what was imported from it. */
 struct portal {
     struct service_call *call;
@@ -61,7 +64,7 @@ void portal_import_load (struct service_call *call, const struct id *calendar, s
 /* Loads the rest for a calendar that has an offer. False only if stored data is corrupt. */
 bool portal_open (struct service_call *call, const struct calendar *calendar, struct portal *portal);
 
-/* Counts the stays and conflicts, and stores both records. */
+/* Counts the stays and conflicts, and stores both records. The caller has made the claims follow. */
 void portal_store (struct portal *portal);
 void portal_store_calendar (struct service_call *call, const struct calendar *calendar);
 
@@ -91,9 +94,10 @@ void portal_answer (struct service_call *call, struct calendar calendar);
 /* ---- portal_match.c */
 
 struct portal_match {
-    struct bytes *notes; /* for each stay: the description of its event */
-    bool empty;          /* the feed has no event, and stays or blocks were kept because of that */
-    bool overflow;       /* some new stays found no room in the record */
+    struct bytes *notes;   /* for each stay: the description of its event */
+    bool empty;            /* the feed has no event, and stays or blocks were kept because of that */
+    bool has_unknown_zone; /* the times of an event were taken to be in the provider's zone */
+    bool overflow;         /* some new stays found no room in the record */
 };
 
 /* Gives the stored stays and blocks the dates of the feed, and marks what changes as pending. It writes nothing, and a
@@ -120,7 +124,55 @@ void portal_review_settled (const struct portal *portal, struct calendar_stay *s
 /* Books, moves and cancels some of the pending stays, and counts them in *reply. */
 void portal_follow (struct portal *portal, const struct bytes *notes, struct calendar_sync_reply *reply);
 
-/* ---- portal_blocks.c */
+/* Whether the times of a booked stay overlap another booking. */
+bool portal_overlaps (const struct portal *portal, const struct calendar_stay *stay);
+
+/* ---- portal_claims.c */
+
+/* portal_open for a change. From cluster version 6 on, it first converts the calendar's blocks into claims. */
+bool portal_open_to_change (struct service_call *call, const struct calendar *calendar, struct portal *portal);
+
+/* Makes the calendar's claims, or its blocks, follow the import, which the caller stores. False if the limits left some
+ * nights on sale. */
+bool portal_claims_follow (struct portal *portal);
+
+/* Drops the times that a removed calendar has kept for this booking, unless it still has their day and that calendar. */
+void portal_claims_drop_times (struct service_call *call, const struct id *calendar, const struct reservation *booked);
+
+/* For the recount: whether the claims of the calendar's guests are those of its import. */
+bool portal_claims_are_current (const struct portal *portal);
+
+/* ---- portal_freed.c */
+
+/* At the end of an entry: claims what a portal's booking has given up, and has calendars fetched whose stays may fit now. */
+service_apply portal_claim_freed;
+
+/* units.Unblock, which also lifts a portal's block of the unit until the next fetch. */
+service_apply portal_unblock_apply;
+
+/* ---- portal_convert.c: the timer that converts each calendar once, after the upgrade to cluster version 6 */
+
+bool portal_convert_is_due (struct state *state);
+service_apply portal_convert_step;
+
+/* ---- portal_titles.c */
+
+/* Takes over the owner's choices. False after refusing. */
+bool portal_titles_choose (
+    struct service_call *call, struct calendar *calendar, const struct calendar_title *choices, size_t count);
+
+/* What the event is taken for. `nights` is its length. */
+enum calendar_meaning portal_meaning (
+    const struct calendar *calendar, const struct portal_event *event, uint64_t nights);
+
+/* The owner has said that such events take nothing, so they do not even keep the booking that was made for them. */
+bool portal_is_ignored (const struct calendar *calendar, const struct portal_event *event);
+
+/* Replaces the titles that the calendar shows by those of these events, each of which has one meaning. */
+void portal_titles_show (struct service_call *call, struct calendar *calendar, const struct portal_event *events,
+    const enum calendar_meaning *meanings, size_t count);
+
+/* ---- portal_blocks.c: only for calendars that are not converted */
 
 #define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
 
@@ -130,7 +182,7 @@ size_t portal_blocks_held (struct service_call *call, const struct calendar *cal
     const struct calendar_import *import, struct calendar_nights held[PORTAL_BLOCKS_MAX]);
 
 /* Blocks the wanted, awaited and withheld nights that are free, except those of `spared` (may be NULL), and releases
- * all others. The caller stores the import. False if the limits left some nights on sale. */
+ * all others, or all for a converted calendar. The caller stores the import. False if the limits left some nights on sale. */
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared);
 
 /* Releases the calendar's own blocks on these nights. Returns whether it had any; portal_blocks_follow blocks them again. */
@@ -146,7 +198,13 @@ struct portal_yield {
 struct portal_yield portal_blocks_yield (struct portal *portal, const struct calendar_nights *nights);
 void portal_blocks_restore (struct portal *portal, const struct portal_yield *yield);
 
+/* Blocks the freed nights that the portal shows as taken. Returns whether it has blocked more than before. */
+bool portal_blocks_extend (struct portal *portal);
+
 /* ---- portal_awaited.c */
+
+/* Whether the stay's guest needs nights that they have no booking for. */
+bool portal_is_waiting (const struct portal *portal, const struct calendar_stay *stay);
 
 /* The nights of a stay that its booking lacks, from today on. Returns the number of periods. */
 size_t portal_unbooked (
@@ -160,9 +218,6 @@ struct night_set portal_withheld (const struct portal *portal, struct night_set 
 
 /* False if no night is awaited or withheld. */
 bool portal_may_await (const struct portal *portal);
-
-/* At the end of an entry: blocks the freed nights that a portal shows as taken, and has that calendar fetched. */
-void portal_claim_freed (struct service_call *call);
 
 /* ---- portal_nights.c, portal_staff.c: the events of an export. Both return false after refusing */
 

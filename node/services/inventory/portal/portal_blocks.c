@@ -1,4 +1,6 @@
-/* Nights that a portal has blocked without a guest, or shows as taken (portal_awaited.c). Portals also block what
+/* Before cluster version 6, a node of release 0.5.0 may lead next, which knows no claims. So this file keeps its blocks.
+ *
+ * They are the nights that a portal has blocked without a guest, or shows as taken (portal_awaited.c). Portals also block what
  * they have imported from us, so only nights that are free here are taken, and a block is never a conflict. A calendar
  * of one room blocks that room; any other lowers its offer's capacity by one for each guest, and by at least one. */
 #include "node/services/inventory/portal/portal.h"
@@ -9,7 +11,7 @@
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
-#include "node/services/inventory/units/resource.h"
+#include "node/services/inventory/units/load.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* of all blocks of one calendar */
 
@@ -109,18 +111,13 @@ static void find_taken (struct survey *survey)
 {
     const struct portal *portal = survey->portal;
     struct service_call *call = portal->call;
-    size_t mark = call->arena->used;
-    const struct resources *resources = resources_open (call, &portal->head, NULL);
-    uint64_t first = survey->page_number * COUNTER_PAGE_BUCKETS;
-    uint32_t left[COUNTER_PAGE_BUCKETS];
-    memset (left, UINT8_MAX, sizeof left);
-    units_limit_by_rivals (call, &portal->head, first, COUNTER_PAGE_BUCKETS, left);
+    const struct load_view view = {0};
+    struct load loads[COUNTER_PAGE_BUCKETS];
+    inventory_load (call, &portal->head,
+        portal->calendar.has_unit ? (uint32_t) portal->calendar.unit_number : RESOURCE_WHOLE,
+        load_page_of (survey->page_number * COUNTER_PAGE_BUCKETS), &view, loads);
     for (size_t i = 0; i < COUNTER_PAGE_BUCKETS; i++)
-        survey->taken[i] = left[i] == 0;
-    if (resources != NULL && portal->calendar.has_unit)
-        resources_mark (resources, (uint32_t) portal->calendar.unit_number,
-            (struct range){first, first + COUNTER_PAGE_BUCKETS}, survey->taken);
-    call->arena->used = mark;
+        survey->taken[i] = loads[i].is_taken || loads[i].is_unit_taken || loads[i].units_left <= 0;
 }
 
 static uint64_t rooms_to_block (struct survey *survey, uint64_t night)
@@ -270,7 +267,7 @@ static void claim_quota (struct portal *portal)
     struct calendar_import *import = &portal->import;
     if (call->rules < RULES_5 || (id_is_zero (&portal->head.quota) && !import->has_claimed))
         return;
-    struct depth guests = {guests_of (portal)},
+    struct depth guests = {import->converted ? (struct periods){0} : guests_of (portal)},
                  counted = {
                      {import->blocked, (portal->head.features & OFFER_HAS_UNITS) == 0 ? import->blocked_count : 0}};
     struct target *target = service_zero (call, sizeof *target);
@@ -293,7 +290,7 @@ static void claim_quota (struct portal *portal)
 
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared)
 {
-    units_mark_loose_quotas (portal->call, &portal->head, !portal->calendar.has_unit);
+    units_mark_loose_quotas (portal->call, &portal->head, !portal->calendar.has_unit && !portal->import.converted);
     struct service_call *call = portal->call;
     size_t mark = call->arena->used;
     struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);
@@ -304,7 +301,7 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     bool whole = true;
     /* The name of a room that was removed may be another room's by now. */
     if (!portal->calendar.has_unit || portal_unit_name (call, &portal->calendar, &unit)) {
-        whole = choose (&survey, spared, target);
+        whole = portal->import.converted || choose (&survey, spared, target);
         for (size_t i = 0; i < held_count; i++)
             if (!is_among (target->runs, target->count, held, i)) {
                 release (portal, unit, &held[i]);
@@ -320,6 +317,23 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     claim_quota (portal);
     call->arena->used = mark;
     return whole;
+}
+
+static uint64_t count_blocked (struct portal *portal)
+{
+    struct calendar_nights held[PORTAL_BLOCKS_MAX];
+    size_t count = portal_blocks_held (portal->call, &portal->calendar, &portal->import, held);
+    uint64_t nights = 0;
+    for (size_t i = 0; i < count; i++)
+        nights += amount_less (held[i].end, amount_max (held[i].begin, portal->today));
+    return nights;
+}
+
+bool portal_blocks_extend (struct portal *portal)
+{
+    const uint64_t before = count_blocked (portal);
+    (void) portal_blocks_follow (portal, NULL);
+    return count_blocked (portal) > before;
 }
 
 /* ---- yielding to stays */
@@ -345,7 +359,7 @@ static bool adjust (struct portal *own, const struct id *id, const struct calend
     struct calendar calendar;
     struct portal other, *portal = id_equal (id, &own->calendar.calendar) ? own : &other;
     bool concerned = portal == own || (portal_load (call, id, &calendar) && portal_open (call, &calendar, &other));
-    concerned = concerned && (spared == NULL || is_in_the_way (own, portal, spared));
+    concerned = concerned && !portal->import.converted && (spared == NULL || is_in_the_way (own, portal, spared));
     if (concerned)
         (void) portal_blocks_follow (portal, spared);
     if (concerned && portal != own)

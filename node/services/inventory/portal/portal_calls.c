@@ -1,12 +1,17 @@
 /* calendar.Add, Update, Remove, Fetch, Get and List: a calendar's settings. */
 #include "node/services/inventory/portal/portal.h"
 
+#include <stdio.h>
+
+#include "node/services/base/amount.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/link.h"
+#include "node/services/inventory/stock/claim.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/messaging/events/events.h"
 
 #define KEY_LEN_MIN 32
+#define WARNING_SIZE 300
 
 /* ---- rights */
 
@@ -224,24 +229,61 @@ void portal_add_apply (struct service_call *call)
     portal_answer (call, calendar);
 }
 
-/* Releases the blocks and closes the conflicts. The stays are remembered, so that a later import recognises them. */
-static void stop_import (struct service_call *call, struct calendar *calendar)
+/* The guests who keep their rooms only while the portal is connected. NULL if there are none. */
+static const char *describe_unbooked (const struct portal *portal)
 {
+    struct service_call *call = portal->call;
+    const struct claims claims = claims_load (call, &portal->head, &portal->calendar.calendar);
+    char *text = service_alloc (call, WARNING_SIZE), first[CALENDAR_DAY_TEXT_SIZE];
+    uint64_t count = 0, day = UINT64_MAX;
+    for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++)
+        if ((claim->kind & CLAIMS_OF_GUESTS) != 0 && claim->nights.end > portal->today) {
+            count++;
+            day = amount_min (day, amount_max (claim->nights.begin, portal->today));
+        }
+    if (count == 0)
+        return NULL;
+    (void) snprintf (text, WARNING_SIZE,
+        "%.*s has %llu stay%s or request%s without a booking here, the first on %s; without the calendar, these nights "
+        "can be sold again",
+        (int) portal->calendar.name.len, (const char *) portal->calendar.name.data, (unsigned long long) count,
+        count == 1 ? "" : "s", count == 1 ? "" : "s", calendar_day_text (day, first));
+    return text;
+}
+
+/* Releases the claims and closes the conflicts. The stays are remembered, so that a later import recognises them, and
+ * booked ones keep their times. False after refusing. */
+static bool stop_import (struct service_call *call, struct calendar *calendar, bool asks_first)
+{
+    struct calendar stored;
     struct portal portal;
-    if (!calendar->has_offer || !portal_open (call, calendar, &portal))
-        return;
+    if (!calendar->has_offer || !portal_load (call, &calendar->calendar, &stored) ||
+        !portal_open_to_change (call, &stored, &portal))
+        return !call->damaged;
+    const char *warning = describe_unbooked (&portal);
+    if (warning != NULL && asks_first) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_KEPT",
+            service_text (call, warning, "; book them first, or leave ask_first out", NULL, NULL, NULL, NULL),
+            "ask_first");
+        return false;
+    }
+    portal.calendar = *calendar;
     portal.calendar.has_url = false;
     portal.import.taken = (struct calendar_taken){0};
-    portal.import.wanted_count = 0;
-    for (size_t i = 0; i < portal.import.stays_count; i++) {
-        struct calendar_stay *stay = &portal.import.stays[i];
-        stay->has_conflict = stay->pending = stay->has_starts_s = stay->has_ends_s = false;
+    portal.import.wanted_count = portal.import.entries_count = 0;
+    for (struct calendar_stay *stay = portal.import.stays; stay < portal.import.stays + portal.import.stays_count;
+         stay++) {
+        stay->has_conflict = stay->pending = stay->has_overlaps = stay->overlaps = false;
+        stay->has_starts_s = stay->has_ends_s = stay->has_ends_s && portal.import.converted;
     }
-    (void) portal_blocks_follow (&portal, NULL);
+    (void) portal_claims_follow (&portal);
     portal.calendar.has_failing_ms = portal.calendar.has_failure_mailed = false;
     portal.calendar.has_error = portal.calendar.has_empty = false;
     portal_store (&portal);
     *calendar = portal.calendar;
+    calendar->has_warning = warning != NULL;
+    calendar->warning = bytes_text (warning != NULL ? warning : "");
+    return true;
 }
 
 /* Whoever sets the key becomes the link's maker. A member's staff calendar stays theirs, because they can read the key. */
@@ -259,7 +301,8 @@ void portal_update_apply (struct service_call *call)
     const struct calendar_update_request *request = call->request;
     struct calendar calendar;
     if (!open_to_change (call, &request->calendar, &calendar) || !check_url (call, &calendar, request->url) ||
-        !check_key (call, request->key) || !check_url_is_new (call, &calendar, request->url))
+        !check_key (call, request->key) || !check_url_is_new (call, &calendar, request->url) ||
+        !portal_titles_choose (call, &calendar, request->titles, request->titles_count))
         return;
     if (request->has_name)
         calendar.name = request->name;
@@ -276,8 +319,8 @@ void portal_update_apply (struct service_call *call)
         calendar.url = request->url;
         calendar.has_accept_empty = false;
     }
-    if (request->has_url && !calendar.has_url)
-        stop_import (call, &calendar);
+    if (request->has_url && !calendar.has_url && !stop_import (call, &calendar, request->ask_first))
+        return;
     request_fetch (call, &calendar);
     portal_store_calendar (call, &calendar);
     portal_answer (call, calendar);
@@ -292,11 +335,13 @@ void portal_remove_apply (struct service_call *call)
     const struct key keys[] = {key_entity (TABLE_CALENDAR, &calendar.calendar),
         key_entity (TABLE_CALENDAR_IMPORT, &calendar.calendar),
         key_pair (TABLE_PROVIDER_CALENDAR, &calendar.provider, &calendar.calendar)};
-    stop_import (call, &calendar);
+    if (!stop_import (call, &calendar, request->ask_first))
+        return;
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
         service_remove (call, &keys[i]);
-    service_reply_ok (
-        call, &calendar_remove_reply_type, &(struct calendar_remove_reply){.calendar = request->calendar});
+    service_reply_ok (call, &calendar_remove_reply_type,
+        &(struct calendar_remove_reply){
+            .calendar = request->calendar, .has_warning = calendar.has_warning, .warning = calendar.warning});
 }
 
 void portal_fetch_apply (struct service_call *call)

@@ -9,6 +9,7 @@
 struct listing {
     struct service_page page;
     struct calendar_conflicts_reply reply;
+    bool with_overlaps;
     uint8_t last[CURSOR_BYTES];
     char (*texts)[CALENDAR_NAME_LEN_MAX + NAME_TEXT_LEN_MAX + UNIT_NAME_LEN_MAX + REASON_TEXT_LEN_MAX];
 };
@@ -30,7 +31,7 @@ static void add_row (
     struct calendar_conflict *row = &list->reply.conflicts[list->reply.conflicts_count++];
     *row = (struct calendar_conflict){.calendar = calendar->calendar,
         .number = stay->number,
-        .kind = stay->conflict,
+        .kind = portal_is_conflict (stay) ? stay->conflict : CALENDAR_CONFLICT_KIND_OVERLAPS,
         .offer = calendar->offer,
         .has_unit = calendar->has_unit,
         .arrival = stay->arrival,
@@ -57,17 +58,19 @@ static void add_rows (struct service_call *call, struct listing *list, struct ca
     if (calendar->has_unit)
         (void) portal_unit_name (call, calendar, &calendar->unit);
     portal_import_load (call, &calendar->calendar, &import);
-    for (size_t i = 0; i < import.stays_count && !list->reply.has_page_token; i++) {
+    for (size_t i = 0; i < import.stays_count; i++) {
+        const bool overlaps = list->with_overlaps && import.stays[i].overlaps && !portal_is_conflict (&import.stays[i]);
         uint8_t position[CURSOR_BYTES];
+        list->reply.total += overlaps;
         memcpy (position, calendar->calendar.b, ID_SIZE);
         bytes_put_u64 (position + ID_SIZE, import.stays[i].number);
-        if (!portal_is_conflict (&import.stays[i]) ||
+        if (list->reply.has_page_token || (!portal_is_conflict (&import.stays[i]) && !overlaps) ||
             bytes_compare (bytes_of (position, sizeof position), list->page.cursor) <= 0)
             continue;
         list->reply.has_page_token =
             !service_page_room (&list->page, list->reply.conflicts_count, CALENDAR_CONFLICT_ENCODED_MAX);
         if (list->reply.has_page_token)
-            break;
+            continue;
         add_row (list, calendar, &offer, &import.stays[i]);
         memcpy (list->last, position, sizeof position);
     }
@@ -76,7 +79,7 @@ static void add_rows (struct service_call *call, struct listing *list, struct ca
 void portal_conflicts_read (struct service_call *call)
 {
     const struct calendar_conflicts_request *request = call->request;
-    struct listing list = {0};
+    struct listing list = {.with_overlaps = request->overlaps};
     struct id *ids;
     if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) || !service_page_open (call, &list.page))
         return;
@@ -90,7 +93,7 @@ void portal_conflicts_read (struct service_call *call)
             !portal_load (call, &ids[i], &calendar))
             continue;
         list.reply.total += calendar.conflicts;
-        if (calendar.conflicts > 0 && !list.reply.has_page_token)
+        if ((calendar.conflicts > 0 && !list.reply.has_page_token) || (request->overlaps && calendar.has_offer))
             add_rows (call, &list, &calendar);
         call->arena->used = mark;
     }
@@ -106,7 +109,7 @@ void portal_dismiss_apply (struct service_call *call)
     struct calendar calendar;
     struct portal portal = {0};
     if (!portal_find (call, &request->calendar, RIGHT_BOOKINGS, &calendar) ||
-        (calendar.has_offer && !portal_open (call, &calendar, &portal)))
+        (calendar.has_offer && !portal_open_to_change (call, &calendar, &portal)))
         return;
     for (size_t i = 0; i < portal.import.stays_count; i++) {
         struct calendar_stay *stay = &portal.import.stays[i];
@@ -115,7 +118,7 @@ void portal_dismiss_apply (struct service_call *call)
             continue;
         stay->dismissed = true;
         stay->pending = false;
-        (void) portal_blocks_follow (&portal, NULL);
+        (void) portal_claims_follow (&portal);
         portal_store (&portal);
         events_note (call, &event, &calendar.provider);
         portal_answer (call, portal.calendar);
@@ -123,4 +126,25 @@ void portal_dismiss_apply (struct service_call *call)
     }
     service_refuse_field (call, STATUS_NOT_FOUND, "NO_CONFLICT",
         "the calendar has no such open conflict; list the conflicts again", "number");
+}
+
+uint64_t portal_double_bookings (struct service_call *call, const struct id *provider)
+{
+    const size_t begin = call->arena->used;
+    struct id *ids;
+    uint64_t count = 0;
+    for (size_t i = 0, calendars = portal_ids (call, provider, NULL, &ids), mark = call->arena->used; i < calendars;
+         i++, call->arena->used = mark) {
+        struct calendar calendar;
+        struct portal portal;
+        if (!portal_load (call, &ids[i], &calendar) || calendar.conflicts == 0 ||
+            !portal_open (call, &calendar, &portal))
+            continue;
+        for (const struct calendar_stay *stay = portal.import.stays;
+             stay < portal.import.stays + portal.import.stays_count; stay++)
+            count += portal_is_conflict (stay) && stay->departure > portal.today &&
+                     bytes_equal (stay->reason, BYTES_LITERAL ("SOLD_OUT"));
+    }
+    call->arena->used = begin;
+    return count;
 }

@@ -7,6 +7,7 @@
 
 #define STAY_NIGHTS_MAX 90
 #define HORIZON_DAYS_MIN 300 /* from here on, a closure may grow because the feed reaches a day further each day */
+#define FAR_END_DAYS_MIN 364 /* no portal's feed ends earlier because of its own horizon */
 #define ECHO_DAYS 180        /* so far ahead, a portal that repeats our export is expected to repeat all of it */
 #define STALE_MS 86400000    /* by then a portal has read our export again */
 
@@ -45,13 +46,15 @@ static void keep_stays (struct division *work)
     work->stays = night_set_of (kept, count);
 }
 
-/* What remains of a closure that was partly opened is new, since it may be a stay that the closure has hidden. */
+/* What remains of a closure that was partly opened is new, since it may be a stay that the closure has hidden.
+ * A short one was taken for the feed's far end, which is looked at again. */
 static void keep_closures (struct division *work)
 {
     const struct night_set known = work->portal->import.taken.closures;
     work->closures.runs = service_alloc (work->portal->call, known.runs_count * sizeof *known.runs);
     for (size_t i = 0; i < known.runs_count; i++)
-        if (known.runs[i].end > work->feed->frees_until || is_shown (work, known.runs[i].begin, known.runs[i].end))
+        if (known.runs[i].end > work->feed->frees_until || (known.runs[i].end - known.runs[i].begin > STAY_NIGHTS_MAX &&
+                                                               is_shown (work, known.runs[i].begin, known.runs[i].end)))
             work->closures.runs[work->closures.runs_count++] = known.runs[i];
 }
 
@@ -102,6 +105,7 @@ static bool is_echo (const struct division *work, struct calendar_nights run)
 static bool is_closure (const struct division *work, struct calendar_nights run)
 {
     return run.end - run.begin > STAY_NIGHTS_MAX ||
+           (run.end >= work->portal->today + FAR_END_DAYS_MIN && run.end == night_set_end (work->shown)) ||
            (run.begin >= work->portal->today + HORIZON_DAYS_MIN && run.begin == night_set_end (work->closures));
 }
 

@@ -10,40 +10,21 @@
 
 #define TIME_MS_MAX (DAY_NUMBER_MAX * UINT64_C (86400000))
 
-/* `word` is in lower case. */
-static bool has_word_at (struct bytes text, size_t at, const char *word)
+static const enum portal_claim claim_of[] = {[CALENDAR_MEANING_GUEST] = PORTAL_STAY,
+    [CALENDAR_MEANING_TENTATIVE] = PORTAL_TENTATIVE,
+    [CALENDAR_MEANING_BLOCK] = PORTAL_BLOCK,
+    [CALENDAR_MEANING_TAKEN] = PORTAL_TAKEN,
+    [CALENDAR_MEANING_FREE] = PORTAL_FREE};
+
+/* `end` is in lower case. */
+static bool ends_with (struct bytes text, const char *end)
 {
-    for (; *word != '\0'; word++, at++) {
-        uint8_t c = at < text.len ? text.data[at] : 0;
-        if ((c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c) != *word)
+    for (size_t len = strlen (end), i = 0; i < len; i++) {
+        const uint8_t c = text.len >= len ? text.data[text.len - len + i] : 0;
+        if ((c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c) != end[i])
             return false;
     }
     return true;
-}
-
-static bool says_blocked (struct bytes summary)
-{
-    static const char *const words[] = {"not available", "unavailable", "blocked"};
-    for (size_t at = 0; at < summary.len; at++)
-        for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-            if (has_word_at (summary, at, words[i]))
-                return true;
-    return false;
-}
-
-/* Booking.com calls everything "CLOSED - Not available". A summary outweighs TRANSP, which may only be meant to keep
- * the host's own diary free. */
-static enum portal_claim claim_of (const struct portal_event *event, uint64_t nights)
-{
-    bool closed = has_word_at (event->summary, 0, "closed - ");
-    bool reserved = has_word_at (event->summary, 0, "reserved") || has_word_at (event->summary, 0, "booked");
-    if (!closed && !reserved && says_blocked (event->summary))
-        return PORTAL_BLOCK;
-    if (!closed && !reserved && event->transparent)
-        return PORTAL_FREE;
-    if (event->tentative || has_word_at (event->summary, 0, "tentative"))
-        return PORTAL_TENTATIVE;
-    return closed || nights > COUNTER_RUN_BUCKETS_MAX ? PORTAL_TAKEN : PORTAL_STAY;
 }
 
 /* Whether the event comes from an export of this very offer, which a portal has copied into its own feed. */
@@ -52,7 +33,7 @@ static bool is_our_event (const struct portal *portal, struct bytes uid)
     struct calendar source;
     struct id id;
     size_t mark = portal->call->arena->used, end_len = strlen (PORTAL_UID_END);
-    bool echo = uid.len > ID_TEXT_LEN + end_len && has_word_at (uid, uid.len - end_len, PORTAL_UID_END) &&
+    bool echo = uid.len > ID_TEXT_LEN + end_len && ends_with (uid, PORTAL_UID_END) &&
                 id_parse (bytes_of (uid.data, ID_TEXT_LEN), &id) == STATUS_OK &&
                 portal_load (portal->call, &id, &source) && id_equal (&source.offer, &portal->calendar.offer);
     portal->call->arena->used = mark;
@@ -71,21 +52,44 @@ static bool is_listed (const struct portal_feed *feed, const struct portal_perio
     for (size_t i = 0; i < feed->count; i++) {
         const struct portal_period *other = &feed->periods[i];
         if (other->claim == period->claim && other->uid == period->uid && other->arrival == period->arrival &&
-            other->departure == period->departure)
+            other->departure == period->departure &&
+            (period->uid != 0 || period->claim == PORTAL_STAY || range_equal (other->seconds, period->seconds)))
             return true;
     }
     return false;
 }
 
-/* An event that ends after this minute takes its last day too. A room's guest never does. */
-static uint64_t handover_minute (const struct portal *portal)
+/* The hours that a day of the offer takes; empty if it names none, or lets rooms. */
+static struct opening_period hours_of (const struct portal *portal)
 {
     struct resource_users users;
     if (offer_is_overnight (&portal->head) || portal->call->rules < RULES_5)
-        return SCHEDULE_DAY_MINUTES;
+        return (struct opening_period){0};
     resource_users_load (portal->call, &portal->calendar.provider, &users);
     const struct resource_use use = resource_use_of (&users, &portal->head.offer);
-    return use.has_day_period ? use.day_period.from_minute : SCHEDULE_DAY_MINUTES / 2;
+    return use.has_day_period ? use.day_period : (struct opening_period){0};
+}
+
+/* An event that ends after this minute takes its last day too. A room's guest never does. */
+static uint64_t handover_minute (const struct portal *portal, struct opening_period hours)
+{
+    if (offer_is_overnight (&portal->head) || portal->call->rules < RULES_5)
+        return SCHEDULE_DAY_MINUTES;
+    return hours.to_minute > 0 ? hours.from_minute : SCHEDULE_DAY_MINUTES / 2;
+}
+
+/* An event with times takes the days whose hours it overlaps. If there are none, it keeps the day on which it begins. */
+static void fit_to_hours (const struct time_zone *zone, struct opening_period hours, struct portal_period *period)
+{
+    uint64_t first = amount_less (period->arrival, 1), end = period->departure;
+    while (first < end && schedule_time_s (zone, first, hours.to_minute) <= period->seconds.begin)
+        first++;
+    if (first < end && schedule_time_s (zone, end - 1, hours.from_minute) >= period->seconds.end)
+        end--;
+    if (first < end) {
+        period->arrival = first;
+        period->departure = end;
+    }
 }
 
 /* Empty for an event that has only dates. Beside a time in UTC, a date was midnight in UTC. */
@@ -113,7 +117,9 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
 {
     struct service_call *call = portal->call;
     const struct time_zone *zone = days_zone (call, &portal->calendar.provider);
-    const uint64_t handover = handover_minute (portal);
+    const struct opening_period hours = hours_of (portal);
+    const uint64_t handover = handover_minute (portal, hours);
+    enum calendar_meaning *meanings = service_alloc (call, request->events_count * sizeof *meanings);
     const bool by_day = offer_is_by_day (&portal->head);
     bool blank = request->events_count == 0 && request->skipped == 0;
     struct portal_feed feed = {.periods = service_alloc (call, PORTAL_PERIODS_MAX * sizeof *feed.periods),
@@ -137,10 +143,18 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
         period.departure = amount_max (period.departure, period.arrival + 1);
         if (by_day && call->rules >= RULES_5)
             period.seconds = seconds_of (zone, event);
-        period.claim = claim_of (event, period.departure - period.arrival);
-        if (!is_our_event (portal, event->uid) && !is_listed (&feed, &period))
+        if (period.seconds.end > 0 && hours.to_minute > 0)
+            fit_to_hours (zone, hours, &period);
+        meanings[i] = portal_meaning (&portal->calendar, event, period.departure - period.arrival);
+        period.claim = claim_of[meanings[i]];
+        if (is_our_event (portal, event->uid) || is_listed (&feed, &period))
+            meanings[i] = CALENDAR_MEANING_AUTOMATIC;
+        else if (!portal_is_ignored (&portal->calendar, event))
             feed.periods[feed.count++] = period;
+        feed.has_unknown_zone = feed.has_unknown_zone || (event->unknown_zone && by_day);
     }
+    if (call->rules >= RULES_6)
+        portal_titles_show (call, &portal->calendar, request->events, meanings, request->events_count);
     return feed;
 }
 

@@ -29,10 +29,11 @@ struct portal_period {
 struct portal_feed {
     struct portal_period *periods; /* the events, and then the stays that portal_divide has found in them */
     size_t count;
-    bool complete;        /* every event could be read */
-    uint64_t frees_until; /* it frees the nights before this day: invariant 1 of portal.h */
-    bool first;           /* the calendar's first fetch */
-    bool overflow;        /* a limit was reached */
+    bool complete;         /* every event could be read */
+    uint64_t frees_until;  /* it frees the nights before this day: invariant 1 of portal.h */
+    bool first;            /* the calendar's first fetch */
+    bool has_unknown_zone; /* in an event whose times matter */
+    bool overflow;         /* a limit was reached */
     /* For each stored stay: its period, or NULL. A period without dates says that the stay is unchanged. */
     const struct portal_period **partners;
 };

@@ -6,6 +6,7 @@
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/inventory/units/resource.h"
 #include "schemas/runtime/checksum.h"
 
 #define ATTEMPTS_MAX 16  /* stays that one log entry works on */
@@ -149,7 +150,8 @@ static const char *take_nights (struct portal *portal, const struct attempt *att
     bool spared = portal_blocks_spare (portal, &nights);
     call->wish = wishes ? &wish : NULL;
     const char *reason = portal_run (call, attempt->method, attempt->apply, attempt->request);
-    if (reason != NULL && strcmp (reason, "SOLD_OUT") == 0) {
+    if (reason != NULL && strcmp (reason, "SOLD_OUT") == 0 &&
+        (call->rules < RULES_6 || portal_convert_is_due (call->state))) {
         struct portal_yield yield = portal_blocks_yield (portal, &nights);
         if (yield.count > 0)
             reason = portal_run (call, attempt->method, attempt->apply, attempt->request);
@@ -166,6 +168,13 @@ static const char *take_nights (struct portal *portal, const struct attempt *att
 
 /* ---- new stays */
 
+static void store_booking (const struct portal *portal, const struct reservation *booked)
+{
+    portal->call->for_portal = true;
+    reserve_lookup_store (portal->call, booked);
+    portal->call->for_portal = false;
+}
+
 static void mark_source (struct portal *portal, const struct id *id)
 {
     struct reservation reservation;
@@ -173,9 +182,13 @@ static void mark_source (struct portal *portal, const struct id *id)
         service_damage (portal->call);
         return;
     }
+    const struct id former = reservation.calendar;
+    const bool had_calendar = reservation.has_calendar;
     reservation.has_calendar = true;
     reservation.calendar = portal->calendar.calendar;
-    reserve_lookup_store (portal->call, &reservation);
+    store_booking (portal, &reservation);
+    if (had_calendar)
+        portal_claims_drop_times (portal->call, &former, &reservation);
 }
 
 /* Whether a booking is the one that the portal has sold. */
@@ -331,6 +344,22 @@ static uint64_t first_night (
     return stay->arrival > portal->today ? stay->arrival : portal->today;
 }
 
+/* The booking keeps only those of its old nights that the guest still wants, if there are any. */
+static void give_up_nights (struct portal *portal, const struct reservation *booked, struct reserve_item wanted)
+{
+    const struct range old = {booked->items->first, reserve_item_end (booked->items)};
+    const struct range kept = range_common (old, (struct range){wanted.first, wanted.first + wanted.count});
+    const struct reserve_move_request request = {.reservation = booked->reservation,
+        .items = &wanted,
+        .items_count = 1,
+        .has_waive_fee = true,
+        .waive_fee = true};
+    wanted.first = kept.begin;
+    wanted.count = amount_less (kept.end, kept.begin);
+    if (wanted.count > 0 && !range_equal (kept, old))
+        (void) portal_run (portal->call, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, &request);
+}
+
 static bool move (struct portal *portal, struct calendar_stay *stay, const struct reservation *booked)
 {
     struct offer_head head;
@@ -354,7 +383,62 @@ static bool move (struct portal *portal, struct calendar_stay *stay, const struc
         .reservation = booked->reservation, .items = &item, .items_count = 1, .has_waive_fee = true, .waive_fee = true};
     const struct attempt attempt = {METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, &request, booked->reservation,
         &item, item.first >= old_end || stay->departure <= old_first};
-    return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, take_nights (portal, &attempt));
+    if (conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, take_nights (portal, &attempt)))
+        return true;
+    if (stay->has_conflict)
+        give_up_nights (portal, booked, item);
+    return false;
+}
+
+/* Another guest's event has taken the place of the one that was booked. */
+static void take_note (struct portal *portal, struct calendar_stay *stay, struct bytes note)
+{
+    struct reservation booked;
+    if (stay->replaced && note.len > 0 && load_booked (portal->call, stay, &booked) &&
+        !bytes_equal (booked.note, note)) {
+        booked.has_note = true;
+        booked.note = note;
+        portal->call->for_portal = true;
+        reserve_store_update (portal->call, &booked);
+        portal->call->for_portal = false;
+    }
+    stay->has_replaced = stay->replaced = false;
+}
+
+static void see_overlap (void *argument, const struct resource_rival *rival, struct range seconds, const struct id *id)
+{
+    (void) rival;
+    (void) seconds;
+    (void) id;
+    *(bool *) argument = true;
+}
+
+bool portal_overlaps (const struct portal *portal, const struct calendar_stay *stay)
+{
+    struct service_call *call = portal->call;
+    const size_t mark = call->arena->used;
+    const struct offer_head host = taken_host (call, &portal->head);
+    const struct resources *usual =
+        stay->has_ends_s && stay->settled && !stay->has_conflict && !stay->gone && stay->ends_s > call->time_ms / 1000
+            ? resources_open (call, &host, NULL)
+            : NULL;
+    struct unit_booking booking;
+    struct range day;
+    bool overlaps = false;
+    if (usual == NULL)
+        return false;
+    struct resources timed = resources_at_times (usual, (struct range){stay->starts_s, stay->ends_s}, &day);
+    timed.demand = &(struct units_demand){.reservation = stay->reservation};
+    timed.is_exact = true;
+    timed.witness = see_overlap;
+    timed.witness_argument = &overlaps;
+    (void) resources_first_taken (&timed, RESOURCE_WHOLE, day);
+    units_booking_load (call, &stay->reservation, &booking);
+    for (size_t i = 0; i < booking.stays_count; i++)
+        if (units_place_of (&booking.stays[i])->numbers_count > 0)
+            (void) resources_first_taken (&timed, (uint32_t) units_place_of (&booking.stays[i])->numbers[0], day);
+    call->arena->used = mark;
+    return overlaps;
 }
 
 /* ---- the order of work */
@@ -393,6 +477,7 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
         size_t mark = call->arena->used;
         struct calendar_stay *stay = &import->stays[i];
         struct reservation booked;
+        take_note (portal, stay, notes[i]);
         bool is_booked = load_booked (call, stay, &booked);
         stay->pending = false;
         if (stay->gone && !is_booked) {

@@ -3,6 +3,7 @@
 #include "node/services/inventory/portal/portal_feed.h"
 
 #include "node/services/base/amount.h"
+#include "schemas/runtime/checksum.h"
 
 /* ---- blocks have no identity: only their nights count */
 
@@ -17,6 +18,49 @@ static void take_blocks (struct portal *portal, const struct portal_feed *feed)
     import->wanted = blocks.runs;
     import->wanted_count =
         portal->calendar.ignore_blocks ? 0 : amount_min (blocks.runs_count, CALENDAR_IMPORT_WANTED_COUNT_MAX);
+}
+
+static bool entry_equal (const struct calendar_entry *a, const struct calendar_entry *b)
+{
+    return a->nights.begin == b->nights.begin && a->nights.end == b->nights.end && a->tentative == b->tentative &&
+           a->starts_s == b->starts_s && a->ends_s == b->ends_s;
+}
+
+/* Tentative events count one by one, and any event keeps its own times. Those that the feed cannot free stay. */
+static void take_entries (struct portal *portal, struct portal_feed *feed)
+{
+    struct calendar_import *import = &portal->import;
+    struct calendar_entry *entries =
+        service_alloc (portal->call, (feed->count + import->entries_count) * sizeof *entries);
+    bool *has_twin = service_zero (portal->call, feed->count);
+    size_t count = 0;
+    if (!import->converted ||
+        (!import->has_entries && feed->frees_until != UINT64_MAX && import->taken.tentative.runs_count > 0))
+        return;
+    for (const struct portal_period *period = feed->periods; period < feed->periods + feed->count; period++)
+        if (!period->matched && period->departure >= portal->today &&
+            (period->claim == PORTAL_TENTATIVE || (period->claim == PORTAL_BLOCK && period->seconds.end > 0)))
+            entries[count++] = (struct calendar_entry){.nights = {period->arrival, period->departure},
+                .tentative = period->claim == PORTAL_TENTATIVE,
+                .starts_s = period->seconds.begin,
+                .ends_s = period->seconds.end};
+    for (size_t i = 0, shown = count; i < import->entries_count; i++) {
+        const struct calendar_entry *known = &import->entries[i];
+        size_t k = 0;
+        if (known->nights.end <= feed->frees_until || known->nights.end < portal->today)
+            continue;
+        while (k < shown && (has_twin[k] || !entry_equal (&entries[k], known)))
+            k++;
+        meter_add (k / 4);
+        if (k < shown)
+            has_twin[k] = true;
+        else
+            entries[count++] = *known;
+    }
+    feed->overflow = feed->overflow || count > CALENDAR_IMPORT_ENTRIES_COUNT_MAX;
+    import->has_entries = true;
+    import->entries = entries;
+    import->entries_count = amount_min (count, CALENDAR_IMPORT_ENTRIES_COUNT_MAX);
 }
 
 /* ---- stays */
@@ -52,6 +96,21 @@ static void take_times (struct calendar_stay *stay, const struct portal_period *
     stay->ends_s = booking->seconds.end;
 }
 
+/* Some feeds give every event a new UID at each fetch, so only another description makes it another guest's. */
+static void take_note (const struct portal *portal, struct calendar_stay *stay, const struct portal_period *booking)
+{
+    const uint64_t hash = checksum64 (0, booking->note);
+    if (portal->call->rules < RULES_6)
+        return;
+    if (stay->uid != booking->uid && booking->note.len > 0 && stay->has_reservation &&
+        (stay->has_note_hash ? stay->note_hash != hash : stay->pending)) {
+        stay->has_replaced = stay->replaced = true;
+        unsettle (stay);
+    }
+    stay->has_note_hash = true;
+    stay->note_hash = hash;
+}
+
 /* The start of a running stay may drift from day to day, which is no change. */
 static void take_booking (const struct portal *portal, struct calendar_stay *stay, const struct portal_period *booking)
 {
@@ -59,6 +118,7 @@ static void take_booking (const struct portal *portal, struct calendar_stay *sta
                    stay->arrival < booking->departure && booking->arrival < stay->departure;
     if (stay->gone || stay->departure != booking->departure || (!running && stay->arrival != booking->arrival))
         unsettle (stay);
+    take_note (portal, stay, booking);
     stay->uid = booking->uid;
     stay->arrival = running ? stay->arrival : booking->arrival;
     stay->departure = booking->departure;
@@ -134,6 +194,7 @@ static void add_new (struct portal *portal, const struct portal_feed *feed, stru
             .pending = true,
             .has_reason = feed->first,
             .reason = bytes_text (feed->first ? PORTAL_MAY_EXIST : "")};
+        take_note (portal, &import->stays[import->stays_count], booking);
         take_times (&import->stays[import->stays_count++], booking);
     }
 }
@@ -166,6 +227,8 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
     import->stays_count = count;
     add_new (portal, &feed, &match);
     take_blocks (portal, &feed);
+    take_entries (portal, &feed);
+    match.has_unknown_zone = feed.has_unknown_zone;
     keeps = keeps || import->wanted_count > 0 ||
             night_set_end (portal_withheld (portal, import->taken.echoes)) > portal->today;
     match.empty = feed.complete && feed.frees_until == 0 && keeps;

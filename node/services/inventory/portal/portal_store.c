@@ -62,19 +62,6 @@ void portal_store_calendar (struct service_call *call, const struct calendar *ca
     service_store (call, &key, &calendar_type, calendar);
 }
 
-static struct bytes pack_events (struct service_call *call, const struct calendar_import *import)
-{
-    struct resource_event *events = service_alloc (call, import->stays_count * sizeof *events);
-    size_t count = 0;
-    for (size_t i = 0; i < import->stays_count; i++) {
-        const struct calendar_stay *stay = &import->stays[i];
-        if (stay->has_ends_s && !stay->dismissed && !(stay->gone && stay->settled))
-            events[count++] = (struct resource_event){
-                {stay->starts_s, stay->ends_s}, stay->has_reservation ? stay->reservation : (struct id){{0}}};
-    }
-    return resource_events_pack (call, events, count);
-}
-
 void portal_store (struct portal *portal)
 {
     struct calendar *calendar = &portal->calendar;
@@ -89,7 +76,8 @@ void portal_store (struct portal *portal)
     service_store (portal->call, &key, &calendar_import_type, import);
     portal_store_calendar (portal->call, calendar);
     size_t mark = portal->call->arena->used;
-    resource_events_store (portal->call, &portal->head, &calendar->calendar, pack_events (portal->call, import));
+    resource_events_store (
+        portal->call, &portal->head, &calendar->calendar, resource_events_pack (portal->call, import));
     portal->call->arena->used = mark;
 }
 
@@ -150,7 +138,7 @@ static void recount_calendar (struct service_call *call, struct recount *recount
     struct key key = key_pair (TABLE_PROVIDER_CALENDAR, &calendar.provider, id);
     recount_index_value (recount, &key, id_bytes (&calendar.offer));
     portal_import_load (call, id, &import);
-    const struct bytes events = pack_events (call, &import);
+    const struct bytes events = resource_events_pack (call, &import);
     key = key_pair (TABLE_RESOURCE_EVENTS, &calendar.offer, id);
     if (events.len > 0)
         recount_index_value (recount, &key, events);
@@ -163,6 +151,9 @@ static void recount_calendar (struct service_call *call, struct recount *recount
         if (import.stays[i].has_reservation && !service_exists (call, &key))
             recount_drift (recount, "a calendar names a reservation that does not exist", id);
     }
+    struct portal portal;
+    if (calendar.has_offer && portal_open (call, &calendar, &portal) && !portal_claims_are_current (&portal))
+        recount_drift (recount, "the claims of a calendar differ from its stays", id);
     if (conflicts != calendar.conflicts)
         recount_drift (recount, "a calendar has another number of conflicts than its stays", id);
 }
@@ -176,6 +167,10 @@ static void recount_import (struct service_call *call, struct recount *recount, 
 
 void portal_recount (struct service_call *call, struct recount *recount)
 {
+    const struct key converted = key_table (TABLE_CLAIMS_CONVERTED);
+    struct bytes last;
+    if (state_get (call->state, key_of (&converted), &last) && last.len != 0 && last.len != 1 + ID_SIZE)
+        recount_drift (recount, "the conversion of calendars has no valid position", NULL);
     recount_index_table (recount, TABLE_PROVIDER_CALENDAR);
     recount_index_table (recount, TABLE_RESOURCE_EVENTS);
     recount_each (call, recount, TABLE_CALENDAR, recount_calendar);

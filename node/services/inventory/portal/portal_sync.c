@@ -7,6 +7,7 @@
 
 /* The data of the mail tasks: MAIL_CONFLICTS and MAIL_FEED_FAILING of router/worker/mail/mail.h. */
 #define CONFLICTS_MAIL BYTES_LITERAL ("K")
+#define OVERLAPS_MAIL BYTES_LITERAL ("KO") /* the same, with the events that overlap a booking */
 #define FAILING_MAIL BYTES_LITERAL ("F\0\0\0\0")
 #define FAILING_MS 3600000 /* portals have short outages, which are worth no mail */
 
@@ -33,10 +34,12 @@ static void notify (struct portal *portal)
 {
     struct calendar *calendar = &portal->calendar;
     struct calendar_import *import = &portal->import;
-    bool fresh = false;
-    for (size_t i = 0; i < import->stays_count; i++)
-        fresh = fresh || (portal_is_conflict (&import->stays[i]) && !import->stays[i].mailed);
-    if (fresh && add_mail (portal, CONFLICTS_MAIL))
+    bool fresh = false, overlaps = false;
+    for (const struct calendar_stay *stay = import->stays; stay < import->stays + import->stays_count; stay++) {
+        fresh = fresh || ((portal_is_conflict (stay) || stay->overlaps) && !stay->mailed);
+        overlaps = overlaps || stay->overlaps;
+    }
+    if (fresh && add_mail (portal, overlaps ? OVERLAPS_MAIL : CONFLICTS_MAIL))
         for (size_t i = 0; i < import->stays_count; i++)
             import->stays[i].mailed = true;
     if (calendar->has_failing_ms && !calendar->has_failure_mailed &&
@@ -44,6 +47,21 @@ static void notify (struct portal *portal)
         calendar->has_failure_mailed = calendar->failure_mailed = add_mail (portal, FAILING_MAIL);
 }
 
+static void find_overlaps (struct portal *portal)
+{
+    struct calendar_import *import = &portal->import;
+    for (struct calendar_stay *stay = import->stays; stay < import->stays + import->stays_count; stay++) {
+        const bool overlaps = portal_overlaps (portal, stay);
+        if (overlaps && !stay->overlaps) {
+            stay->mailed = false;
+            stay->has_since_ms = true;
+            stay->since_ms = portal->call->time_ms;
+        }
+        stay->has_overlaps = stay->overlaps = overlaps;
+    }
+}
+
+/* The new stays are claimed before any is followed, so that no waiting customer gets what a cancellation frees for them. */
 static void import_feed (
     struct portal *portal, const struct calendar_sync_request *request, struct calendar_sync_reply *reply)
 {
@@ -51,15 +69,21 @@ static void import_feed (
     struct portal_match match = portal_match (portal, request);
     if (!request->resume)
         portal_review (portal);
+    if (portal->import.converted)
+        (void) portal_claims_follow (portal);
     portal_follow (portal, match.notes, reply);
     calendar->has_empty = calendar->empty = match.empty;
+    if (match.has_unknown_zone && !calendar->has_error)
+        set_error (calendar, "an event names a time zone that is not known, so its times were taken to be in yours");
     if (match.empty)
         set_error (calendar, "the calendar is suddenly empty, so nothing was freed");
     if (match.overflow)
         set_error (calendar, "the calendar has too many stays, and some were left out");
-    if (!portal_blocks_follow (portal, NULL) && !reply->more && (!calendar->has_error || request->has_complete_until))
+    if (!portal_claims_follow (portal) && !reply->more && (!calendar->has_error || request->has_complete_until))
         set_error (
             calendar, "the calendar blocks more than 3,660 nights or 200 periods, and the later ones stay on sale");
+    if (!reply->more && portal->import.converted)
+        find_overlaps (portal);
 }
 
 void portal_sync_apply (struct service_call *call)
@@ -75,7 +99,7 @@ void portal_sync_apply (struct service_call *call)
             "the calendar has changed since it was read; read it, and fetch its feed again", "revision");
         return;
     }
-    if (!portal_open (call, &before, &portal) || !hold_open_offer (call, &before.offer, &portal.head))
+    if (!portal_open_to_change (call, &before, &portal) || !hold_open_offer (call, &before.offer, &portal.head))
         return;
     struct calendar *calendar = &portal.calendar;
     calendar->has_error = request->has_error;

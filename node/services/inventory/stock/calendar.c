@@ -1,7 +1,10 @@
 #include "node/services/inventory/stock/calendar.h"
 
+#include <stdio.h>
+
 #include "node/services/base/rights.h"
 #include "node/services/inventory/stock/days.h"
+#include "schemas/formats/date.h"
 #include "schemas/runtime/assert.h"
 
 uint64_t calendar_bucket (struct service_call *call, const struct offer_head *head, uint64_t time_ms)
@@ -75,4 +78,16 @@ void calendar_keep_past (struct service_call *call, struct offer *offer, const s
     offer->has_policy = true;
     offer->policy.has_sell_past = true;
     offer->policy.sell_past = sells;
+}
+
+const char *calendar_day_text (uint64_t day, char out[CALENDAR_DAY_TEXT_SIZE])
+{
+    unsigned year = (unsigned) (1970 + day / 366), month = 1;
+    while (year < 9999 && (uint64_t) date_days ((int) year + 1, 1, 1) <= day)
+        year++;
+    while (month < 12 && (uint64_t) date_days ((int) year, month + 1, 1) <= day)
+        month++;
+    (void) snprintf (out, CALENDAR_DAY_TEXT_SIZE, "%04u-%02u-%02u", year, month,
+        (unsigned) (day + 1 - (uint64_t) date_days ((int) year, month, 1)));
+    return out;
 }

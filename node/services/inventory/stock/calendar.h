@@ -45,6 +45,11 @@ uint64_t calendar_first_open (struct service_call *call, const struct offer_head
 /* True when the offer's buckets become past: they have a place in time, and its policy does not say sell_past. */
 bool calendar_has_past (struct service_call *call, const struct offer_head *head);
 
+#define CALENDAR_DAY_TEXT_SIZE 32
+
+/* "2027-03-14", in `out`. */
+const char *calendar_day_text (uint64_t day, char out[CALENDAR_DAY_TEXT_SIZE]);
+
 /* For an offer that is about to be stored. Is all of it past, then it numbers its buckets in its own way and sells them; `present` is the
  * stored offer with the same buckets, which goes on as it is (a season that is over stays one), or NULL. */
 void calendar_keep_past (struct service_call *call, struct offer *offer, const struct offer *present);

@@ -3,7 +3,7 @@
  * Room: node/services/inventory/stock, pure; internal to the services. Ownership: a plan lives in the arena of its call. Thread safety: none.
  *
  * A command that moves stock makes one plan: it adds every movement (negative ones too), asks once whether all of it
- * fits. Only inventory_move commits one. So demand is summed per counter before it is checked, and what the command gives
+ * fits (units/load.h). Only inventory_move commits one. So demand is summed per counter before it is checked, and what the command gives
  * back counts as free for what it takes.
  *
  * Stored form, TABLE_COUNTER: pages of 32 buckets, page = bucket / 32: u8 n, u32 mask of buckets with a capacity of
@@ -86,13 +86,6 @@ int64_t counter_plan_growth (const struct counter_plan *plan, const struct id *o
 void counter_plan_upgrade (
     struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays);
 
-/* Whether everything added so far fits. Only what grows is checked: giving back never fails. Counters in the order of
- * their first addition, the lowest bucket first. Fills *shortage unless it fits. */
-enum counter_verdict counter_plan_check (struct counter_plan *plan, struct counter_shortage *shortage);
-
-/* The same without the customer's limit. */
-enum counter_verdict counter_plan_stock (struct counter_plan *plan, struct counter_shortage *shortage);
-
 /* True when any bucket of any counter would have more units than before: what is confirmed must be a part of what was held.
  * An addition that was out of range counts as growth. */
 bool counter_plan_grows (struct counter_plan *plan);
@@ -100,20 +93,12 @@ bool counter_plan_grows (struct counter_plan *plan);
 /* Writes the pages and the customer's usage. Precondition: it fits. A counter that would go below zero is damage. */
 void counter_plan_commit (struct counter_plan *plan);
 
-/* True after refusing with IN_DOUBT (GIVE_WAY, to a transaction that is the younger one): the units that are missing, or some of them, were
- * taken for a reservation that another shard has not decided yet. */
-bool counter_in_doubt (struct service_call *call, const struct counter_shortage *shortage);
-
 /* Where what is sold out would have fitted. */
 struct counter_places {
     bool has_earliest, has_next;
     uint32_t earliest;
     uint32_t next; /* the earliest from the place that was asked for on */
 };
-
-/* Refuses the call with OUT_OF_RANGE, SOLD_OUT or USER_LIMIT, unless that is in doubt. places may be NULL. */
-void counter_refuse (
-    struct service_call *call, const struct counter_shortage *shortage, const struct counter_places *places);
 
 /* ---- who waits: counter_waiting.c */
 
@@ -194,10 +179,6 @@ void counter_add_blocked (struct service_call *call, const struct id *offer, uin
 /* The same for upgraded stays, in the offer's counter and its quota's. */
 void counter_add_upgrades (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, int stays);
-
-/* Whether one more unit can be blocked in these buckets. Fills *shortage as counter_fits_head does. */
-bool counter_can_block (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count,
-    struct counter_shortage *shortage);
 
 /* An offer is about to have so many named units, and the capacity in `head`. */
 struct counter_resize {

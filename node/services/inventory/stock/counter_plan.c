@@ -1,7 +1,7 @@
 #include "node/services/inventory/stock/counter.h"
 
 #include "node/services/inventory/stock/calendar.h"
-#include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/counter_plan.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/stock/usage.h"
 #include "schemas/runtime/assert.h"
@@ -12,30 +12,6 @@
 _Static_assert(ORDER_LINES_COUNT_MAX <= ADDITIONS_MAX, "the longest order is one plan");
 _Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= ADDITIONS_MAX, "a move gives back and takes");
 _Static_assert(ADDITIONS_MAX *(int64_t) UNITS_MAX <= INT32_MAX, "all movements of a bucket add up in 32 bits");
-
-struct plan_page {
-    struct plan_page *next; /* ascending numbers */
-    uint32_t number;
-    struct counter_page stored;
-    int32_t held[COUNTER_PAGE_BUCKETS], confirmed[COUNTER_PAGE_BUCKETS]; /* movements */
-    int32_t given[COUNTER_PAGE_BUCKETS];    /* what of them gives back, as a positive number */
-    int16_t upgrades[COUNTER_PAGE_BUCKETS]; /* checked, but not written */
-};
-
-struct plan_counter {
-    struct plan_counter *next; /* in the order of first addition */
-    struct offer_head head;
-    struct plan_page *pages, *recent;
-    int64_t usage_delta, usage_given;
-};
-
-struct counter_plan {
-    struct service_call *call;
-    struct id customer;
-    struct plan_counter *counters, *last;
-    unsigned additions;
-    struct counter_shortage range; /* the first addition that is out of range */
-};
 
 struct counter_plan *counter_plan_new (struct service_call *call, const struct id *customer)
 {
@@ -201,7 +177,7 @@ static uint64_t usage_load (struct counter_plan *plan, const struct plan_counter
     return 0;
 }
 
-static bool over_limit (
+bool counter_plan_over_limit (
     struct counter_plan *plan, const struct plan_counter *counter, struct counter_shortage *shortage)
 {
     maitre_assert (counter->usage_given >= 0);
@@ -224,56 +200,6 @@ static bool over_limit (
         .customer = plan->customer,
     };
     return true;
-}
-
-static bool sold_out (
-    const struct counter_plan *plan, const struct plan_counter *counter, struct counter_shortage *shortage)
-{
-    const struct taken_family *family = taken_family_open (plan->call, &counter->head, plan);
-    for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
-        for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
-            int64_t delta = (int64_t) page->held[i] + page->confirmed[i] + page->upgrades[i];
-            if (delta <= 0)
-                continue;
-            int64_t used = (int64_t) page->stored.held[i] + counter_page_confirmed (&page->stored, i);
-            int64_t total = counter_page_total (&page->stored, &counter->head, i);
-            if (family != NULL && used + delta <= total)
-                total = used + delta + taken_family_left (family, (uint64_t) page->number * COUNTER_PAGE_BUCKETS + i);
-            if (used + delta <= total || PLANTED (SLOT_SOLD_TWICE))
-                continue;
-            maitre_assert (page->given[i] >= 0);
-            int64_t left = total - used + page->given[i];
-            *shortage = (struct counter_shortage){
-                .verdict = COUNTER_SOLD_OUT,
-                .offer = counter->head.offer,
-                .bucket = page->number * COUNTER_PAGE_BUCKETS + i,
-                .available = left > 0 ? (uint32_t) left : 0,
-            };
-            return true;
-        }
-    }
-    return false;
-}
-
-enum counter_verdict counter_plan_check (struct counter_plan *plan, struct counter_shortage *shortage)
-{
-    maitre_assert (plan->additions >= 1);
-    maitre_assert (plan->range.verdict == COUNTER_FITS || plan->range.verdict == COUNTER_OUT_OF_RANGE);
-    *shortage = plan->range;
-    /* The limit comes before the stock: who is over it gains nothing from the next free bucket. */
-    for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
-        over_limit (plan, c, shortage);
-    for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
-        sold_out (plan, c, shortage);
-    return shortage->verdict;
-}
-
-enum counter_verdict counter_plan_stock (struct counter_plan *plan, struct counter_shortage *shortage)
-{
-    *shortage = plan->range;
-    for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
-        sold_out (plan, c, shortage);
-    return shortage->verdict;
 }
 
 bool counter_plan_grows (struct counter_plan *plan)
@@ -368,51 +294,4 @@ void counter_plan_commit (struct counter_plan *plan)
         if (sold.some)
             counter_publish (plan->call, &counter->head, true, sold.first, sold.last);
     }
-}
-
-/* What the answer of a sold-out call names has a word each in its message. */
-static const char *places_message (const struct counter_places *places)
-{
-    if (places == NULL || !places->has_earliest)
-        return "sold out there; ask for other buckets, or for less";
-    return places->has_next ? "sold out there; next_free names the next place that is not"
-                            : "sold out from there on; earliest_free names the earliest place that is not";
-}
-
-void counter_refuse (
-    struct service_call *call, const struct counter_shortage *shortage, const struct counter_places *places)
-{
-    maitre_assert (shortage->verdict != COUNTER_FITS);
-    if (counter_in_doubt (call, shortage))
-        return;
-    struct refusal refusal = {.has_offer = true, .offer = shortage->offer};
-    switch (shortage->verdict) {
-    case COUNTER_OUT_OF_RANGE:
-        refusal.has_bucket = true;
-        refusal.bucket = shortage->bucket;
-        service_refuse (call, STATUS_OUT_OF_RANGE, "OUT_OF_RANGE",
-            "the offer has no such bucket; ask for one between its first and its last", &refusal);
-        return;
-    case COUNTER_USER_LIMIT:
-        refusal.has_limit = refusal.has_available = true;
-        refusal.limit = shortage->limit;
-        refusal.available = shortage->available;
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "USER_LIMIT",
-            "the customer would pass the offer's limit per customer; ask for less, or release something first",
-            &refusal);
-        return;
-    case COUNTER_SOLD_OUT:
-        refusal.has_bucket = refusal.has_available = true;
-        refusal.bucket = shortage->bucket;
-        refusal.available = shortage->available;
-        refusal.has_earliest_free = places != NULL && places->has_earliest;
-        refusal.earliest_free = refusal.has_earliest_free ? places->earliest : 0;
-        refusal.has_next_free = places != NULL && places->has_next;
-        refusal.next_free = refusal.has_next_free ? places->next : 0;
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT", places_message (places), &refusal);
-        return;
-    case COUNTER_FITS:
-        break;
-    }
-    maitre_assert (shortage->verdict != COUNTER_FITS);
 }

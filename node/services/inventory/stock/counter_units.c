@@ -50,20 +50,6 @@ static bool bucket_fits (
     return false;
 }
 
-bool counter_can_block (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count,
-    struct counter_shortage *shortage)
-{
-    struct counter_page page = {0};
-    for (uint64_t bucket = first; bucket < first + count; bucket++) {
-        if (bucket == first || bucket % COUNTER_PAGE_BUCKETS == 0)
-            counter_page_load (call, &head->offer, (uint32_t) (bucket / COUNTER_PAGE_BUCKETS), &page);
-        page.blocked[bucket % COUNTER_PAGE_BUCKETS]++;
-        if (!bucket_fits (&page, head, bucket, shortage))
-            return false;
-    }
-    return true;
-}
-
 /* ---- another number of units */
 
 static bool number_visit (void *argument, struct bytes key, struct bytes value)

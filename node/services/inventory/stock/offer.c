@@ -5,7 +5,7 @@
 
 /* Layout, big-endian: u8 version, 16 provider, 16 quota, u8 state, u8 kind, u8 bucket kind, u8 approval, 3 currency,
  * 6 x u32, 4 x u64, u16 least buckets, u8 has prices, u64 answer ttl, u8 cancel hour, u8 guests,
- * u8 slot minutes, u16 people, u8 prepaid, u16 features, u16 sale days, zeros up to OFFER_HEAD_BYTES. */
+ * u8 slot minutes, u16 people, u8 prepaid, u16 features, u16 sale days, u8 further features, zeros up to OFFER_HEAD_BYTES. */
 #define HEAD_VERSION 1
 #define AT_PROVIDER 1
 #define AT_QUOTA 17
@@ -22,7 +22,7 @@ _Static_assert(AT_CURRENCY == AT_SMALL + 4, "four small fields");
 _Static_assert(AT_SMALL == AT_QUOTA + ID_SIZE, "the small fields follow the quota");
 _Static_assert(AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provider");
 _Static_assert(AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
-_Static_assert(AT_MORE + 21 <= OFFER_HEAD_BYTES, "the packed head fits");
+_Static_assert(AT_MORE + 22 <= OFFER_HEAD_BYTES, "the packed head fits");
 
 static uint16_t terms_features (const struct offer *offer)
 {
@@ -82,6 +82,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
     head->features |= offer->has_loose_quota ? OFFER_HAS_LOOSE_QUOTA : 0;
+    head->features |= offer->has_claims ? OFFER_HAS_CLAIMS : 0;
     if (offer->rate_plans_count > 0 || offer->has_occupancy || offer->extras_count > 0 || offer->has_party_price)
         head->features |= OFFER_HAS_PRICING;
     if (offer->has_original)
@@ -154,6 +155,7 @@ static void head_pack (const struct offer_head *head, uint8_t out[OFFER_HEAD_BYT
     out[AT_MORE + 18] = (uint8_t) head->features;
     out[AT_MORE + 19] = (uint8_t) (head->sale_days >> 8);
     out[AT_MORE + 20] = (uint8_t) head->sale_days;
+    out[AT_MORE + 21] = (uint8_t) (head->features >> 16);
 }
 
 void offer_head_store (struct service_call *call, const struct offer_head *head)
@@ -215,7 +217,7 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
     head->slot_minutes = in[AT_MORE + 13];
     head->people = (uint16_t) (in[AT_MORE + 14] << 8 | in[AT_MORE + 15]);
     head->prepaid = in[AT_MORE + 16] != 0;
-    head->features = (uint16_t) (in[AT_MORE + 17] << 8 | in[AT_MORE + 18]);
+    head->features = (uint32_t) (in[AT_MORE + 21] << 16 | in[AT_MORE + 17] << 8 | in[AT_MORE + 18]);
     head->sale_days = (uint16_t) (in[AT_MORE + 19] << 8 | in[AT_MORE + 20]);
     if (call->recent_head != NULL)
         *call->recent_head = *head;

@@ -43,6 +43,8 @@ enum offer_feature {
 
     OFFER_FOLLOWS_HOURS = 1 << 14, /* policy.opening_hours is true */
     OFFER_IGNORES_HOURS = 1 << 15, /* it is false */
+
+    OFFER_HAS_CLAIMS = 1 << 16, /* claim.h */
 };
 
 struct offer_head {
@@ -72,7 +74,7 @@ struct offer_head {
     uint16_t people;        /* for whom a unit is; 0: nobody counts them */
     uint16_t sale_days;     /* 0: no rolling sale window (sale_window.h) */
     bool prepaid;           /* customers pay before they have it */
-    uint16_t features;      /* enum offer_feature */
+    uint32_t features;      /* enum offer_feature */
 };
 
 /* The head of a stored offer. */

@@ -20,6 +20,11 @@ static inline bool range_overlaps (struct range a, struct range b)
     return a.begin < b.end && b.begin < a.end;
 }
 
+static inline bool range_equal (struct range a, struct range b)
+{
+    return a.begin == b.begin && a.end == b.end;
+}
+
 static inline struct range range_common (struct range a, struct range b)
 {
     return (struct range){a.begin > b.begin ? a.begin : b.begin, a.end < b.end ? a.end : b.end};

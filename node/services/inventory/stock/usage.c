@@ -2,6 +2,8 @@
 
 #include "node/services/base/item.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
 #include "schemas/generated/txn.h"
 
@@ -26,6 +28,22 @@ uint64_t usage_bookings (struct service_call *call, const struct id *provider, c
     return bookings;
 }
 
+/* Units count bucket by bucket, and a booking until its end. */
+static void note_fall (struct service_call *call, struct sum *sum, const struct offer_head *head, struct range buckets)
+{
+    const bool counts_units = sum->counter->customer_limit > 0 && taken_from (head, &sum->counter->offer);
+    if (calendar_bucket_s (head) == 0 || !id_equal (&head->provider, &sum->counter->provider) ||
+        (!counts_units && (head->features & OFFER_LIMITS_BOOKINGS) == 0))
+        return;
+    buckets.begin = amount_max (buckets.begin, calendar_bucket (call, head, call->time_ms));
+    if (buckets.begin >= buckets.end)
+        return;
+    buckets.end = counts_units ? buckets.begin + 1 : buckets.end;
+    const struct time_zone *zone = head->bucket_kind == BUCKET_KIND_NIGHT ? days_zone (call, &head->provider) : NULL;
+    sum->usage.falls_ms = amount_min (
+        sum->usage.falls_ms, amount_max (schedule_seconds (head, zone, buckets).end * 1000, call->time_ms + 1000));
+}
+
 static enum service_row add_reservation (struct service_call *call, void *argument, const struct id *id)
 {
     struct sum *sum = argument;
@@ -37,6 +55,7 @@ static enum service_row add_reservation (struct service_call *call, void *argume
     for (size_t i = 0; i < row.items_count; i++) {
         const struct reserve_item *item = &row.items[i];
         struct offer_head head = offer_head_of (call, &item->offer);
+        note_fall (call, sum, &head, (struct range){item->first, item->first + reserve_item_taken (&row, item)});
         if (!taken_from (&head, &sum->counter->offer))
             continue;
         uint64_t taken = reserve_item_taken (&row, item),
@@ -65,7 +84,7 @@ struct usage usage_of (struct service_call *call, const struct id *customer, con
     const struct service_page page = {.limit = 1};
     size_t mark = call->arena->used;
     struct key own = key_entity (TABLE_CUSTOMER_RESERVATION, customer), prepared = key_table (TABLE_PREPARED);
-    struct sum sum = {.usage = {.customer = *customer, .counter = counter->offer},
+    struct sum sum = {.usage = {.customer = *customer, .counter = counter->offer, .falls_ms = UINT64_MAX},
         .counter = counter,
         .now = calendar_has_past (call, counter) ? calendar_bucket (call, counter, call->time_ms) : 0};
     sum.usage.is_partial = service_list (call, &page, &own, true, add_reservation, &sum).len > 0;

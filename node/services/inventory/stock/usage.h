@@ -12,6 +12,7 @@ struct usage {
     struct id customer, counter;
     uint64_t past_units, coming_units; /* of the counter, over all buckets */
     uint64_t bookings;                 /* usage_bookings, over all reservations */
+    uint64_t falls_ms;                 /* when time next lowers these numbers; UINT64_MAX: never */
     bool is_partial;                   /* only the newest SERVICE_PAGE_SCANNED_MAX reservations were read */
 };
 

@@ -7,6 +7,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 #define OFFERS_MAX 64 /* table offers that are compared */
@@ -40,6 +41,23 @@ static enum service_row collect_offer (struct service_call *call, void *argument
     return offers->count > OFFERS_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
+/* Whether the party could have a table that the last party has left. */
+static bool has_vacant_table (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
+{
+    const size_t mark = call->arena->used;
+    const struct offer_head host = taken_host (call, head);
+    if (!units_offer_has_some (call, &host))
+        return true;
+    struct units_board *board = units_board_of (units_change_new (call), &host.offer);
+    const struct units_candidates *candidates = units_candidates_of (board, (uint32_t) item->people, true);
+    bool is_vacant = candidates->count == 0; /* it is joined with those of other offers */
+    for (size_t i = 0; i < candidates->count && !is_vacant; i++)
+        is_vacant = units_board_are_free (board, &candidates->list[i].units, item->first, item->first + 1) &&
+                    units_overstayer (call, &host, &candidates->list[i].units, &(struct id){{0}}) == NULL;
+    call->arena->used = mark;
+    return is_vacant;
+}
+
 /* False after refusing. */
 static bool choose_smallest (struct service_call *call, struct reserve_item *best)
 {
@@ -48,6 +66,7 @@ static bool choose_smallest (struct service_call *call, struct reserve_item *bes
     struct offers offers = {.count = 0};
     struct offer_head head;
     uint32_t best_rank = UNITS_RANK_NO_TABLE;
+    bool best_is_vacant = false;
     if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, collect_offer, &offers).len > 0) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
             "the provider has too many offers to choose a table among them; name the table", "tables");
@@ -60,7 +79,9 @@ static bool choose_smallest (struct service_call *call, struct reserve_item *bes
         struct avail_option option;
         uint32_t rank =
             avail_option_make (call, &head, &item, &option) ? avail_table_rank (call, &head, &item) : UINT32_MAX;
-        if (rank < best_rank) {
+        const bool is_vacant = rank < UNITS_RANK_NO_TABLE && has_vacant_table (call, &head, &item);
+        if (is_vacant != best_is_vacant ? is_vacant : rank < best_rank) {
+            best_is_vacant = is_vacant;
             *best = item;
             best_rank = rank;
         }

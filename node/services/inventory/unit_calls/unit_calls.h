@@ -49,6 +49,12 @@ bool unit_calls_find_set (struct service_call *call, const struct id *provider, 
 /* The set is a single unit, or tables that are sold in the same slots. */
 bool unit_calls_can_join (struct service_call *call, const struct joined_tables *set, const char *field);
 
+/* ---- units_block.c */
+
+/* The unit's next period from this bucket on that a portal claims and no occupant has, without the unit's name. */
+bool units_claimed_block (
+    struct service_call *call, const struct offer_head *head, uint32_t number, uint64_t from, struct unit_block *block);
+
 /* ---- units_adopt.c */
 
 /* The reservations that need a unit when an offer gets its first ones, earliest arrival first. */

@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/load.h"
 
 #define OFFERS_MAX 32 /* in whose units one reservation's stays are, or have been */
 
@@ -229,8 +230,8 @@ static bool check_change (struct units_change *change)
         struct refusal refusal = {.has_limit = true, .limit = OFFERS_MAX};
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_UNITS",
             "the reservation has been upgraded to too many different offers; choose a unit of one of those", &refusal);
-    } else if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
-        counter_refuse (call, &shortage, NULL);
+    } else if (load_plan_stock (plan, &shortage) != COUNTER_FITS && !PLANTED (UNCHECKED_ASSIGN)) {
+        load_refuse (call, &shortage, NULL);
     } else if (!units_change_solve (change) && !call->damaged) {
         unit_calls_refuse_taken (call, &change->problem,
             "the unit is blocked then, or has a stay that is locked, has begun, or fits in no other unit; choose "

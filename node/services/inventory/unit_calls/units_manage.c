@@ -1,6 +1,7 @@
 /* units.Add, Update, Remove and Clean. */
 #include "node/services/inventory/unit_calls/unit_calls.h"
 
+#include "node/services/base/rows.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/gate/inventory.h"
@@ -127,12 +128,15 @@ static void commit_resize (struct service_call *call, struct resizing *resizing)
     catalog_offer_store (call, &resizing->offer);
 }
 
-static void answer_change (struct service_call *call, const struct resizing *resizing, size_t pending)
+static void answer_change (
+    struct service_call *call, const struct resizing *resizing, size_t pending, const char *warning)
 {
     struct units_change_reply reply = {
         .offer = resizing->offer.offer, .units = resizing->offer.units, .has_pending = pending > 0, .pending = pending};
     struct key cursor = {.len = 0};
     struct units_occupant stay;
+    reply.has_warning = warning != NULL && call->rules >= RULES_6;
+    reply.warning = bytes_text (warning != NULL ? warning : "");
     while (reply.unassigned < UNASSIGNED_COUNTED_MAX &&
            units_unassigned_next (call, &reply.offer, resizing->counters.past_before, &cursor, &stay))
         reply.unassigned++;
@@ -237,7 +241,7 @@ void units_add_apply (struct service_call *call)
     units_layout_store (call, &head.offer, &layout);
     commit_resize (call, &resizing);
     (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider, .frees_units = true});
-    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption));
+    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption), NULL);
 }
 
 /* ---- Update */
@@ -359,6 +363,43 @@ static bool vacate (struct service_call *call, struct units_board *board, uint32
     return !call->answered && !call->damaged;
 }
 
+/* The name of a portal that lists the unit, in the arena; or NULL. */
+static const char *find_portal (struct service_call *call, const struct offer_head *head, uint32_t number)
+{
+    char *name = service_zero (call, CALENDAR_NAME_LEN_MAX + 1);
+    const size_t mark = call->arena->used;
+    for (struct key at = {.len = 0};
+         name[0] == '\0' && rows_next (call->state, key_entity (TABLE_PROVIDER_CALENDAR, &head->provider), &at);
+         call->arena->used = mark) {
+        const struct id id = rows_last_id (&at);
+        const struct key key = key_entity (TABLE_CALENDAR, &id);
+        struct calendar calendar;
+        if (service_load (call, &key, &calendar_type, &calendar) && calendar.has_unit &&
+            calendar.unit_number == number && id_equal (&calendar.offer, &head->offer))
+            memcpy (name, calendar.name.data, calendar.name.len);
+    }
+    return name[0] != '\0' ? name : NULL;
+}
+
+/* What goes on as if the unit were still there, or NULL. */
+static const char *describe_loss (struct service_call *call, const struct resizing *resizing, uint32_t number)
+{
+    const char *portal = find_portal (call, &resizing->head, number);
+    const bool sells_on =
+        resizing->offer.units == 0 && resizing->offer.capacity > 0 && resizing->offer.state != OFFER_STATE_CLOSED;
+    if (portal == NULL && !sells_on)
+        return NULL;
+    return service_text (call, portal != NULL ? "the portal " : "", portal != NULL ? portal : "",
+        portal != NULL ? " lists this unit, and its guests then get no room; connect it again where the unit is now"
+                       : "",
+        portal != NULL && sells_on ? ", and " : "",
+        sells_on
+            ? "the offer goes on selling its last unit without a name; if it is gone or has another type now, close "
+              "the offer or give it the capacity 0"
+            : "",
+        NULL);
+}
+
 void units_remove_apply (struct service_call *call)
 {
     const struct units_remove_request *request = call->request;
@@ -383,6 +424,11 @@ void units_remove_apply (struct service_call *call)
     if (!vacate (call, board, number, resizing.counters.past_before) ||
         (resizing.offer.units == 0 && !may_lose_names (call, board, number)))
         return;
+    const char *warning = describe_loss (call, &resizing, number);
+    if (warning != NULL && request->ask_first) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_KEPT", warning, "ask_first");
+        return;
+    }
     if (resizing.offer.units == 0)
         board->layout.since_ms = UINT64_MAX;
     unit.has_removed = unit.removed = true;
@@ -391,7 +437,7 @@ void units_remove_apply (struct service_call *call)
     units_layout_store (call, &unit.offer, &board->layout);
     (void) inventory_move (call, &(struct inventory_change){.arrangement = change});
     commit_resize (call, &resizing);
-    answer_change (call, &resizing, 0);
+    answer_change (call, &resizing, 0, describe_loss (call, &resizing, number)); /* the move has freed the first text */
 }
 
 /* ---- Clean */

@@ -9,6 +9,7 @@
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 
 #define STAY_ROW_BYTES 250 /* the most that a row adds to the encoded reply; so are the next two */
@@ -197,8 +198,8 @@ static struct plan_unavailable find_unavailable (
     bool taken[PLAN_OFFER_FREE_COUNT_MAX];
     memcpy (taken, plan->closed, count);
     if (resources != NULL) {
-        resources_mark (resources, RESOURCE_WHOLE, buckets, taken);
-        resources_mark (resources, number, buckets, taken);
+        load_mark (resources, RESOURCE_WHOLE, buckets, taken);
+        load_mark (resources, number, buckets, taken);
     }
     call->arena->used = mark;
     for (size_t i = 0; i < count; i++)
@@ -336,6 +337,23 @@ static void add_block (struct service_call *call, const struct listing *list, st
     plan->reply.blocks_count++;
 }
 
+/* Shows what portals claim of the unit before this bucket, and after its last listed occupant, as blocks. */
+static bool add_claims (struct service_call *call, struct listing *list, const struct offer_head *head,
+    struct plan *plan, const struct unit *unit, uint64_t until)
+{
+    struct unit_block block;
+    while (list->at.end < amount_min (until, plan->end) &&
+           units_claimed_block (call, head, list->at.number, amount_max (list->at.end, plan->begin), &block) &&
+           block.first < amount_min (until, plan->end)) {
+        if (!listing_take (list, BLOCK_ROW_BYTES))
+            return false;
+        block.unit = unit->name;
+        plan->reply.blocks[plan->reply.blocks_count++] = block;
+        list->at.end = block.first + block.count;
+    }
+    return true;
+}
+
 /* The end of the stay whose guest should have left the room before today, or 0. */
 static uint64_t overdue_end (
     struct service_call *call, const struct offer_head *head, const struct plan *plan, uint32_t number)
@@ -390,9 +408,12 @@ static bool add_unit (struct service_call *call, struct listing *list, const str
     for (size_t count = OCCUPANTS_BATCH; count == OCCUPANTS_BATCH;) {
         count = units_occupants_in (call, &at->offer, at->number, at->end, plan->end, batch, OCCUPANTS_BATCH);
         for (const struct units_occupant *one = batch; one < batch + count; one++)
-            if (one->end > at->end && !add_occupant (call, list, head, plan, unit, one, one->end == overdue))
+            if (one->end > at->end && (!add_claims (call, list, head, plan, unit, one->begin) ||
+                                          !add_occupant (call, list, head, plan, unit, one, one->end == overdue)))
                 return false;
     }
+    if (!unit->removed && !add_claims (call, list, head, plan, unit, plan->end))
+        return false;
     at->step = STEP_UNIT;
     return true;
 }

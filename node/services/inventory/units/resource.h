@@ -14,10 +14,11 @@
  *   4. An offer with a quota has that quota's `use`. They share its resources as the bookings of one offer do.
  *   5. A sale also keeps what its offer has given up since: a `former` use of TABLE_RESOURCE_USERS, with a row in
  *      TABLE_RESOURCE_KEPT for the buckets that the sale has had ever since.
- *   6. A portal's stay also takes its offer's resources at the times of its event: TABLE_RESOURCE_EVENTS. */
+ *   6. A portal's stay also takes its offer's resources at the times of its event (stock/claim.h). */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 #define MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 
+#include "node/services/inventory/stock/claim.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units.h"
@@ -50,6 +51,10 @@ struct resource_rival {
     uint32_t unit, own_unit;
 };
 
+/* Is told of a booking of a rival that takes some of the buckets that are asked about. The seconds lack its buffers. */
+typedef void resource_witness (
+    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *reservation);
+
 /* The rivals of one offer. */
 struct resources {
     struct service_call *call;
@@ -57,10 +62,13 @@ struct resources {
     struct resource_side own;
     struct resource_rival *rivals;
     struct units_set blocked; /* a unit that is being blocked: no session that nobody has booked prevents that */
-    bool ignores_imported;    /* leave out the blocks that come from portals */
+    struct claim_view claims; /* those of the rivals that count */
+    bool is_exact;            /* only real overlaps count: no buffer, and no session that nobody has booked */
+    bool ignores_imported;    /* leave out the blocks that portals have made before cluster version 6 */
     bool places_stays;        /* which are sold already, so only their units keep them apart */
     const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
-    struct resource_blame *blame;      /* collects who takes the marked buckets; or NULL */
+    resource_witness *witness;         /* or NULL */
+    void *witness_argument;
 };
 
 /* What the keys of the side's sales begin with. The last bucket, the first one and the reservation follow. */
@@ -110,7 +118,20 @@ struct opening_period resource_day_period (const struct resource_side *side);
 /* Sets taken[i] where the rivals of this unit, or of the whole offer, prevent the sale of the i-th bucket. */
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken);
 
-/* The first of these buckets that it would mark, or their end. */
+/* The same for the nights of the rivals' portal guests alone. resources_mark has only the times of their events. */
+void resources_mark_guests (const struct resources *self, uint32_t unit, struct range buckets, bool *taken);
+
+/* The seconds for which these buckets take the side's resources. Several days count as one period. */
+struct range resources_seconds (const struct resources *self, const struct resource_side *side, struct range buckets);
+
+/* The buckets of `to` that these buckets of `from` overlap. */
+struct range resources_overlapped (const struct resources *self, const struct resource_side *from, struct range buckets,
+    const struct resource_side *to);
+
+/* A copy for which the event's times are the hours of its first day, which is returned in *day. */
+struct resources resources_at_times (const struct resources *self, struct range seconds, struct range *day);
+
+/* The first of these buckets that resources_mark would mark, or their end. */
 uint64_t resources_first_taken (const struct resources *self, uint32_t unit, struct range buckets);
 
 /* The reservations that take this bucket, after that of the demand. */
@@ -122,10 +143,6 @@ struct resource_blame resources_sales_of_unit (const struct resources *self, uin
 
 /* The offer's own buckets that a booking of a rival, or of the offer itself, keeps from other customers. */
 struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets);
-
-/* For each night of a page: how many rooms portals have blocked without naming them. */
-void resource_unnamed_blocks (
-    struct service_call *call, const struct id *offer, uint64_t page, uint32_t counts[COUNTER_PAGE_BUCKETS]);
 
 /* Publishes that the rivals have less or more to sell, and in that case serves their waiting lists. */
 void resources_tell (const struct resources *self, struct range buckets, bool sold);
@@ -178,23 +195,16 @@ bool resource_kept_may_return (
     struct service_call *call, const struct id *reservation, struct counter_runs wanted, struct units_problem *problem);
 void resource_kept_return (struct service_call *call, const struct id *reservation, struct counter_runs wanted);
 
-/* ---- resource_events.c */
+/* ---- resource_blocks.c: calendars that have no claims yet */
 
-struct resource_event {
-    struct range seconds;
-    struct id reservation; /* zero while it has none */
-};
+/* For each night of a page: how many rooms portals have blocked without naming them. */
+void resource_unnamed_blocks (
+    struct service_call *call, const struct id *offer, uint64_t page, uint32_t counts[COUNTER_PAGE_BUCKETS]);
 
-struct bytes resource_events_pack (struct service_call *call, const struct resource_event *events, size_t count);
-
-/* Replaces the events of one calendar, and tells the rivals if they differ. */
+/* Replaces the times of the calendar's events by those of its stays, and tells the rivals if they differ. */
+struct bytes resource_events_pack (struct service_call *call, const struct calendar_import *import);
 void resource_events_store (
     struct service_call *call, const struct offer_head *head, const struct id *calendar, struct bytes packed);
-
-/* Visits those of all the offer's calendars. The visitor keeps nothing in the arena. */
-typedef void resource_event_visit (void *argument, struct resource_event event);
-void resource_events_each (
-    struct service_call *call, const struct id *offer, resource_event_visit *visit, void *argument);
 
 /* ---- resource_guests.c */
 

@@ -2,6 +2,7 @@
 #include "node/services/inventory/units/resource.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/inventory/units/load.h"
 
 #define ROW_BYTES (1 + ID_SIZE + 4 + 4 + ID_SIZE)
 #define ROWS_MAX ((size_t) 2 * RESERVATION_ITEMS_COUNT_MAX) /* with those of a prepared move */
@@ -76,7 +77,7 @@ static void check_item (struct service_call *call, const struct units_demand *de
     if (resources == NULL)
         return;
     resources->demand = demand;
-    resources_mark (resources, RESOURCE_WHOLE, (struct range){item->begin, item->begin + item->taken}, taken);
+    load_mark (resources, RESOURCE_WHOLE, (struct range){item->begin, item->begin + item->taken}, taken);
     load_rows (call, &demand->reservation, &had);
     for (uint64_t i = 0; i < item->taken && problem->verdict == UNITS_FITS; i++)
         if (taken[i] && !has_bucket (&had, &item->offer, item->begin + i))

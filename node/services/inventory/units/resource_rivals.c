@@ -186,8 +186,9 @@ struct resources *resources_open (
     struct id offer;
     resource_users_load (call, &head->provider, &users);
     struct resources *self = service_alloc (call, sizeof *self);
-    *self =
-        (struct resources){.call = call, .own = {*head, use != NULL ? *use : resource_use_of (&users, &head->offer)}};
+    *self = (struct resources){.call = call,
+        .own = {*head, use != NULL ? *use : resource_use_of (&users, &head->offer)},
+        .claims = claim_view_of (call)};
     uint32_t number;
     if (resource_use_separates (&self->own.use)) {
         number = units_offer_has_some (call, head) ? RESOURCE_EACH : RESOURCE_WHOLE;

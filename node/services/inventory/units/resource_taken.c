@@ -3,7 +3,6 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/rows.h"
-#include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units_board.h"
@@ -13,7 +12,7 @@
 
 /* ---- buckets and seconds */
 
-static struct range seconds_of (const struct resources *self, const struct resource_side *side, struct range buckets)
+struct range resources_seconds (const struct resources *self, const struct resource_side *side, struct range buckets)
 {
     if (side->head.bucket_kind != BUCKET_KIND_NIGHT)
         return schedule_seconds (&side->head, self->zone, buckets);
@@ -43,7 +42,7 @@ static struct range buckets_during (const struct resources *self, const struct r
     struct range seconds, const struct resource_side *to, bool buffered)
 {
     struct range found;
-    if (buffered)
+    if (buffered && !self->is_exact)
         seconds = with_buffers (from, seconds, to);
     if (to->head.bucket_kind == BUCKET_KIND_NIGHT)
         found = (struct range){first_day_from (self, resource_day_period (to).to_minute, seconds.begin + 1),
@@ -59,7 +58,7 @@ static struct range buckets_during (const struct resources *self, const struct r
 static struct range translate (const struct resources *self, const struct resource_side *from, struct range buckets,
     const struct resource_side *to, bool buffered)
 {
-    return buckets_during (self, from, seconds_of (self, from, buckets), to, buffered);
+    return buckets_during (self, from, resources_seconds (self, from, buckets), to, buffered);
 }
 
 struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets)
@@ -67,10 +66,28 @@ struct range resources_kept_by (const struct resources *self, const struct resou
     return translate (self, side, buckets, &self->own, true);
 }
 
+struct range resources_overlapped (const struct resources *self, const struct resource_side *from, struct range buckets,
+    const struct resource_side *to)
+{
+    return translate (self, from, buckets, to, false);
+}
+
+struct resources resources_at_times (const struct resources *self, struct range seconds, struct range *day)
+{
+    const uint64_t from = schedule_minute (self->zone, seconds.begin);
+    struct resources timed = *self;
+    *day = (struct range){from / SCHEDULE_DAY_MINUTES, from / SCHEDULE_DAY_MINUTES + 1};
+    timed.own.use.has_day_period = true;
+    timed.own.use.day_period = (struct opening_period){.from_minute = from % SCHEDULE_DAY_MINUTES,
+        .to_minute = amount_less (schedule_minute (self->zone, seconds.end), day->begin * SCHEDULE_DAY_MINUTES)};
+    return timed;
+}
+
 /* ---- what one rival uses */
 
 struct survey {
     const struct resources *self;
+    const struct resource_rival *link;
     const struct resource_side *rival;
     struct range own, theirs; /* the buckets that are asked about, and those of the rival that can matter */
     bool *taken;
@@ -93,8 +110,8 @@ static void add_seconds (const struct survey *survey, struct range seconds, bool
     meter_add (USE_WORK);
     if (own.begin < own.end)
         memset (survey->taken + (own.begin - survey->own.begin), true, own.end - own.begin);
-    if (own.begin < own.end && reservation != NULL && self->blame != NULL)
-        resource_blame_add (self->blame, reservation);
+    if (own.begin < own.end && reservation != NULL && !id_is_zero (reservation) && self->witness != NULL)
+        self->witness (self->witness_argument, survey->link, seconds, reservation);
 }
 
 static void add_sale (const struct survey *survey, struct range buckets, bool buffered, const struct id *reservation)
@@ -102,8 +119,8 @@ static void add_sale (const struct survey *survey, struct range buckets, bool bu
     buckets = range_common (buckets, survey->theirs);
     uint64_t step = survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT ? 1 : buckets.end - buckets.begin;
     for (uint64_t at = buckets.begin; at < buckets.end; at += step)
-        add_seconds (
-            survey, seconds_of (survey->self, survey->rival, (struct range){at, at + step}), buffered, reservation);
+        add_seconds (survey, resources_seconds (survey->self, survey->rival, (struct range){at, at + step}), buffered,
+            reservation);
 }
 
 static void add_use (const struct survey *survey, struct range buckets, bool buffered)
@@ -176,36 +193,6 @@ static void add_occupants (struct survey *survey, uint32_t unit)
     scan_unit (survey, TABLE_UNIT_OCCUPANT, unit, add_occupant_row);
     if (survey->self->ignores_imported)
         scan_unit (survey, TABLE_UNIT_BLOCK, unit, add_staff_block_row);
-}
-
-void resource_unnamed_blocks (
-    struct service_call *call, const struct id *offer, uint64_t page, uint32_t counts[COUNTER_PAGE_BUCKETS])
-{
-    const struct range nights = {page * COUNTER_PAGE_BUCKETS, (page + 1) * COUNTER_PAGE_BUCKETS};
-    size_t mark = call->arena->used;
-    struct counter_page counters;
-    struct units_layout layout = {0};
-    struct units_occupant next;
-    bool any = false;
-    counter_page_load (call, offer, (uint32_t) page, &counters);
-    for (size_t i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
-        counts[i] = counters.blocked[i];
-        any = any || counts[i] > 0;
-    }
-    if (any)
-        units_layout_load (call, offer, 0, &layout);
-    for (uint32_t unit = 0; unit < layout.count; unit++)
-        for (uint64_t from = nights.begin; from < nights.end && units_occupant_next (call, offer, unit, from, &next);
-             from = next.end) {
-            struct range named = range_common (nights, (struct range){next.begin, next.end});
-            for (uint64_t night = named.begin; night < named.end && (next.flags & UNITS_FLAG_BLOCK) != 0; night++)
-                counts[night - nights.begin] -= counts[night - nights.begin] > 0;
-        }
-    const struct offer_head head = offer_head_of (call, offer);
-    const struct taken_family *family = taken_family_open (call, &head, NULL);
-    for (size_t i = 0; family != NULL && i < COUNTER_PAGE_BUCKETS; i++)
-        counts[i] += taken_family_blocked (family, nights.begin + i);
-    call->arena->used = mark;
 }
 
 /* A block that names no room may mean any of them. */
@@ -371,29 +358,29 @@ static void add_unassigned (const struct survey *survey)
     }
 }
 
-struct event_survey {
+struct claim_survey {
     const struct survey *survey;
     struct range seconds; /* that can matter */
     uint32_t unit;
 };
 
 /* An event without a unit may need any of them. */
-static bool event_has_unit (struct service_call *call, const struct resource_event *event, uint32_t unit)
+static bool event_has_unit (struct service_call *call, const struct id *reservation, uint32_t unit)
 {
     size_t mark = call->arena->used;
     struct unit_booking booking;
-    units_booking_load (call, &event->reservation, &booking);
+    units_booking_load (call, reservation, &booking);
     bool has = booking.stays_count == 0;
     for (size_t s = 0; s < booking.stays_count; s++)
         for (size_t p = 0; p < booking.stays[s].places_count; p++) {
-            const struct units_occupant stay = units_occupant_of (&event->reservation, &booking.stays[s], p);
+            const struct units_occupant stay = units_occupant_of (reservation, &booking.stays[s], p);
             has = has || stay.units.count == 0 || has_unit (&stay.units, unit);
         }
     call->arena->used = mark;
     return has;
 }
 
-static bool event_keeps (struct service_call *call, const struct resource_event *event, const struct former_use *former)
+static bool event_keeps (struct service_call *call, const struct claim *event, const struct former_use *former)
 {
     const struct range lasts = {
         amount_less (event->seconds.begin / ZONE_DAY_S, 1), event->seconds.end / ZONE_DAY_S + 2};
@@ -403,26 +390,96 @@ static bool event_keeps (struct service_call *call, const struct resource_event 
     return false;
 }
 
-static void add_event (void *argument, struct resource_event event)
+/* The desk may add the event's further hours to its booking. */
+static bool is_own_event (const struct survey *survey, const struct id *reservation)
 {
-    const struct event_survey *asked = argument;
+    struct service_call *call = survey->self->call;
+    const struct key key = key_entity (TABLE_RESERVATION, reservation);
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    bool is_own = is_demand (survey, reservation->b);
+    if (survey->self->is_exact && survey->self->witness == NULL &&
+        service_load (call, &key, &reservation_type, &booked))
+        for (size_t i = 0; i < booked.items_count; i++) {
+            const struct offer_head head = offer_head_of (call, &booked.items[i].offer);
+            is_own = is_own || taken_from (&head, &survey->self->own.head.offer);
+        }
+    call->arena->used = mark;
+    return is_own;
+}
+
+static bool may_need_unit (const struct claims *owner, uint32_t unit)
+{
+    return unit == RESOURCE_WHOLE || owner->unit == CLAIM_ANY_UNIT || owner->unit == unit;
+}
+
+static void add_event (void *argument, const struct claims *owner, const struct claim *event)
+{
+    const struct claim_survey *asked = argument;
     const struct former_use *former = asked->survey->rival->former;
     struct service_call *call = asked->survey->self->call;
-    if (range_overlaps (event.seconds, asked->seconds) && (former == NULL || event_keeps (call, &event, former)) &&
-        (id_is_zero (&event.reservation) || !is_demand (asked->survey, event.reservation.b)) &&
-        (asked->unit == RESOURCE_WHOLE || event_has_unit (call, &event, asked->unit)))
-        add_seconds (asked->survey, event.seconds, true, &event.reservation);
+    if (!range_overlaps (event->seconds, asked->seconds) || (former != NULL && !event_keeps (call, event, former)))
+        return;
+    if (id_is_zero (&event->reservation)
+            ? may_need_unit (owner, asked->unit)
+            : !is_own_event (asked->survey, &event->reservation) &&
+                  (asked->unit == RESOURCE_WHOLE || event_has_unit (call, &event->reservation, asked->unit)))
+        add_seconds (asked->survey, event->seconds, true, &event->reservation);
 }
 
 /* Among the offers of one stock, a portal's event counts by its days. */
 static void add_events (const struct survey *survey, uint32_t unit)
 {
-    const struct resource_side *own = &survey->self->own, *rival = survey->rival;
-    if (!offer_is_by_day (&rival->head) || id_equal (&own->head.offer, &rival->head.offer) ||
-        taken_by_both (&own->head, &rival->head) != NULL)
+    const struct resources *self = survey->self;
+    const struct resource_side *own = &self->own, *rival = survey->rival;
+    if (!offer_is_by_day (&rival->head) || taken_by_both (&own->head, &rival->head) != NULL)
         return;
-    struct event_survey asked = {survey, with_buffers (own, seconds_of (survey->self, own, survey->own), rival), unit};
-    resource_events_each (survey->self->call, &rival->head.offer, add_event, &asked);
+    struct claim_survey asked = {survey, with_buffers (own, resources_seconds (self, own, survey->own), rival), unit};
+    claims_each (self->call, &rival->head, &self->claims, add_event, &asked);
+}
+
+/* Whether the rival only keeps the offer's own sales apart, by buffers or by the hours that they were sold with. */
+static bool is_own_stock (const struct resources *self, const struct resource_side *side)
+{
+    return id_equal (&self->own.head.offer, &side->head.offer) ||
+           (side->former != NULL && taken_from (&self->own.head, &side->head.offer));
+}
+
+/* One of the two draws on the other, whose sales are then its own as well. */
+static bool is_counted_together (const struct resources *self, const struct resource_side *side)
+{
+    return taken_from (&self->own.head, &side->head.offer) || taken_from (&side->head, &self->own.head.offer);
+}
+
+static struct survey survey_of (
+    const struct resources *self, const struct resource_rival *rival, struct range buckets, bool *taken)
+{
+    struct survey survey = {
+        self, rival, rival->side, buckets, translate (self, &self->own, buckets, rival->side, true)};
+    survey.taken = taken;
+    return survey;
+}
+
+static void add_guest (void *argument, const struct claims *owner, const struct claim *guest)
+{
+    const struct survey *survey = argument;
+    if (may_need_unit (owner, survey->link->unit))
+        add_use (survey, guest->nights, true);
+}
+
+void resources_mark_guests (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
+{
+    struct claim_view guests = self->claims;
+    guests.kinds &= CLAIMS_OF_GUESTS;
+    for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
+         rival = rival->next) {
+        meter_charge (1);
+        if (rival->own_unit != unit || (rival->side->head.features & OFFER_HAS_CLAIMS) == 0 ||
+            rival->side->former != NULL || is_own_stock (self, rival->side))
+            continue;
+        struct survey survey = survey_of (self, rival, buckets, taken);
+        claims_each (self->call, &rival->side->head, &guests, add_guest, &survey);
+    }
 }
 
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
@@ -436,9 +493,9 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
         meter_charge (1);
         if (rival->own_unit != unit && (rival->own_unit != RESOURCE_EACH || (unit == RESOURCE_WHOLE && !buffers_all)))
             continue;
-        struct survey survey = {
-            self, rival->side, buckets, translate (self, &self->own, buckets, rival->side, true), NULL};
-        survey.taken = taken;
+        if (self->is_exact && (is_own_stock (self, rival->side) || is_counted_together (self, rival->side)))
+            continue;
+        struct survey survey = survey_of (self, rival, buckets, taken);
         add_events (&survey, rival->unit);
         if (survey.theirs.begin >= survey.theirs.end)
             continue;
@@ -454,11 +511,11 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
             add_items (&survey);
         else
             add_occupants (&survey, rival->unit == RESOURCE_EACH ? unit : rival->unit);
-        if (rival->unit == RESOURCE_WHOLE && rival->side->use.sessions_count > 0 &&
+        if (rival->unit == RESOURCE_WHOLE && rival->side->use.sessions_count > 0 && !self->is_exact &&
             (unit == RESOURCE_WHOLE || !has_unit (&self->blocked, unit)))
             add_sessions (&survey);
         if (rival->side != last && rival->unit != RESOURCE_EACH && rival->side->head.bucket_kind == BUCKET_KIND_NIGHT &&
-            !self->ignores_imported)
+            !self->ignores_imported && !self->is_exact)
             add_unnamed_blocks (&survey);
         last = rival->side;
         if (self->demand != NULL && rival->side != &self->own)
@@ -479,11 +536,20 @@ uint64_t resources_first_taken (const struct resources *self, uint32_t unit, str
     return first;
 }
 
+static void add_to_blame (
+    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *reservation)
+{
+    (void) rival;
+    (void) seconds;
+    resource_blame_add (argument, reservation);
+}
+
 struct resource_blame resources_blame (const struct resources *self, uint32_t unit, uint64_t bucket)
 {
     struct resource_blame blame = {.provider = self->own.head.provider};
     struct resources asking = *self;
-    asking.blame = &blame;
+    asking.witness = add_to_blame;
+    asking.witness_argument = &blame;
     if (self->demand != NULL)
         resource_blame_add (&blame, &self->demand->reservation);
     (void) resources_first_taken (&asking, unit, (struct range){bucket, bucket + 1});
@@ -518,6 +584,8 @@ void resources_tell (const struct resources *self, struct range buckets, bool so
             counter_freed_provider (self->call, &rival->side->head.provider);
         else if (!sold)
             counter_freed (self->call, &rival->side->head.offer);
+        if (!sold && !id_is_zero (&rival->side->head.quota))
+            counter_freed (self->call, &rival->side->head.quota);
         if (theirs.begin < theirs.end)
             counter_publish (
                 self->call, &rival->side->head, sold, (uint32_t) theirs.begin, (uint32_t) (theirs.end - 1));

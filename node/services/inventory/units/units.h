@@ -23,6 +23,7 @@
 #ifndef MAITRED_NODE_SERVICES_UNITS_UNITS_H
 #define MAITRED_NODE_SERVICES_UNITS_UNITS_H
 
+#include "node/services/inventory/stock/schedule.h"
 #include "node/services/base/recount/recount.h"
 #include "node/services/inventory/stock/counter.h"
 #include "schemas/generated/units.h"
@@ -136,6 +137,13 @@ struct units_last_guest {
 struct units_last_guest units_last_guest (
     struct service_call *call, const struct id *offer, uint32_t unit, uint64_t now);
 
+/* The buckets around now whose parties may be at their table or court, early or late. */
+struct range units_seating_hours (struct service_call *call, const struct offer_head *head);
+
+/* Another reservation of those buckets that is checked in to one of these units, or NULL. Its id is in the arena. */
+const struct id *units_overstayer (
+    struct service_call *call, const struct offer_head *head, const struct units_set *units, const struct id *besides);
+
 /* The stay's place number `place` as an occupant. It has no buckets (begin == end) if the stay does not reach it. */
 struct units_occupant units_occupant_of (const struct id *reservation, const struct unit_stay *stay, size_t place);
 
@@ -182,6 +190,7 @@ struct units_demand {
     bool is_prepared;
     bool is_chosen;          /* the desk has said which item is which */
     bool is_adopted;         /* it was sold before this call gave its offer the first units */
+    bool is_counted;         /* the counters have its items already */
     struct units_set choice; /* the unit that the caller wants for its only stay; or empty */
     size_t count, prepared_count;
     struct units_item items[RESERVATION_ITEMS_COUNT_MAX];

@@ -2,6 +2,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -39,6 +40,8 @@ static void open_resources (struct units_board *board)
     size_t mark = call->arena->used;
     board->moves_nobody = demand != NULL && demand->choice.count > 0;
     board->resources = board->layout.count > 0 ? resources_open (call, &board->head, NULL) : NULL;
+    board->is_shared =
+        board->resources != NULL || (board->layout.count > 0 && (board->head.features & OFFER_HAS_CLAIMS) != 0);
     if (board->resources == NULL)
         return;
     board->change->bytes += call->arena->used - mark;
@@ -117,44 +120,44 @@ static struct units_page **cache_slot (const struct units_board *board, uint64_t
     return &board->change->pages[(number + (uint64_t) board->index * 13) % UNITS_CACHED_PAGES];
 }
 
-static uint32_t rivals_bits (const struct units_board *board, uint32_t unit, uint64_t page)
-{
-    bool taken[PAGE_BUCKETS] = {false};
-    uint32_t bits = 0;
-    resources_mark (board->resources, unit, (struct range){page * PAGE_BUCKETS, (page + 1) * PAGE_BUCKETS}, taken);
-    for (unsigned i = 0; i < PAGE_BUCKETS; i++)
-        bits |= (uint32_t) taken[i] << i;
-    return bits;
-}
-
-/* The counters keep a room for a block that names none. They cannot on these nights, when rivals have rooms too. */
-static void page_keep_for_blocks (const struct units_board *board, struct units_page *page, uint32_t nights)
+/* The counters keep a room for a claim or block that names none. They cannot on these nights, when rivals have rooms too. */
+static void page_keep_for_claims (
+    const struct units_board *board, struct units_page *page, const struct load_survey *survey)
 {
     _Static_assert(PAGE_BUCKETS == COUNTER_PAGE_BUCKETS, "boards and counters have pages of the same nights");
     uint32_t counts[PAGE_BUCKETS];
     resource_unnamed_blocks (board->change->call, &board->head.offer, page->number, counts);
-    for (unsigned i = 0; i < PAGE_BUCKETS; i++)
-        for (size_t unit = board->layout.count; (nights >> i & 1) != 0 && counts[i] > 0 && unit-- > 0;)
+    for (unsigned i = 0; i < PAGE_BUCKETS; i++) {
+        uint32_t count = (survey->by_rivals >> i & 1) != 0 ? counts[i] + survey->floating[i] : 0;
+        for (size_t unit = board->layout.count; count > 0 && unit-- > 0;)
             if (!board->layout.specs[unit].removed && (page->masks[unit] >> i & 1) == 0) {
                 page->lent[unit] |= UINT32_C (1) << i;
                 page->masks[unit] |= page->lent[unit];
-                counts[i]--;
+                count--;
             }
+        page->roomless[i] = (uint32_t) amount_less (count, counts[i]);
+    }
 }
 
 /* A stored stay keeps what it has, also where a session has been opened again since. */
 static void page_lend (struct units_board *board, struct units_page *page)
 {
-    uint32_t all = rivals_bits (board, RESOURCE_WHOLE, page->number), any = 0;
+    struct service_call *call = board->change->call;
+    const struct claim_view view = claim_view_of (call);
+    struct load_survey survey;
     if (page->lent == NULL)
         page->lent = units_change_alloc (board->change, sizeof page->masks);
-    for (uint32_t unit = 0; unit < board->layout.count; unit++) {
-        page->lent[unit] = (all | rivals_bits (board, unit, page->number)) & ~page->masks[unit];
+    const size_t mark = call->arena->used;
+    load_survey (
+        call, &board->head, board->resources, load_page_of ((uint64_t) page->number * PAGE_BUCKETS), &view, &survey);
+    for (uint32_t unit = 0; unit < survey.units; unit++) {
+        page->lent[unit] = (survey.taken | survey.lent[unit] | survey.claimed[unit]) & ~page->masks[unit];
         page->masks[unit] |= page->lent[unit];
-        any |= page->lent[unit];
     }
-    if (any != 0 && board->head.bucket_kind == BUCKET_KIND_NIGHT)
-        page_keep_for_blocks (board, page, any);
+    memset (page->roomless, 0, sizeof page->roomless);
+    if (survey.by_rivals != 0 && board->head.bucket_kind == BUCKET_KIND_NIGHT)
+        page_keep_for_claims (board, page, &survey);
+    call->arena->used = mark;
     board->change->steps += board->layout.count;
 }
 
@@ -173,7 +176,7 @@ __attribute__ ((noinline)) static void page_load (struct units_board *board, uin
     for (size_t i = 0; i < count; i++)
         page->masks[i] = bytes_get_u32 (stored.data + 4 * i);
     memset (page->masks + count, 0, (board->layout.count - count) * sizeof *page->masks);
-    if (board->resources != NULL)
+    if (board->is_shared)
         page_lend (board, page);
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
         page_mark (page, stay, &stay->stored, false);
@@ -354,8 +357,7 @@ struct units_stay *units_board_first (struct units_board *board, uint32_t unit, 
             move_to_front (&board->links[unit], link);
             return board->links[unit]->stay;
         }
-    if (board->resources != NULL &&
-        (page_of (board, bucket / PAGE_BUCKETS)->lent[unit] >> bucket % PAGE_BUCKETS & 1) != 0)
+    if (board->is_shared && (page_of (board, bucket / PAGE_BUCKETS)->lent[unit] >> bucket % PAGE_BUCKETS & 1) != 0)
         return add_rival (board, unit, bucket);
     if (units_occupant_next (board->change->call, &board->head.offer, unit, bucket, &stored) && stored.begin <= bucket)
         return units_board_add_stored (board, &stored);
@@ -386,31 +388,9 @@ void units_board_note_room (struct units_board *board, uint64_t begin, uint64_t 
     board->freed_end = end > board->freed_end ? end : board->freed_end;
 }
 
-void units_limit_by_rivals (
-    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
+uint32_t units_board_roomless (struct units_board *board, uint64_t bucket)
 {
-    size_t mark = call->arena->used;
-    const struct offer_head host = taken_host (call, head);
-    head = &host;
-    uint32_t unassigned[UNITS_COUNTED_BUCKETS_MAX] = {0};
-    const struct resources *resources = resources_open (call, head, NULL);
-    if (resources == NULL)
-        return;
-    bool *taken = service_zero (call, count);
-    struct units_board *board =
-        units_offer_has_some (call, head) ? units_board_of (units_change_new (call), &head->offer) : NULL;
-    resources_mark (resources, RESOURCE_WHOLE, (struct range){first, first + count}, taken);
-    for (uint64_t i = 0; i < count; i++) {
-        size_t at = i % UNITS_COUNTED_BUCKETS_MAX;
-        if (board != NULL && head->overbooking > 0 && at == 0)
-            (void) units_count_unassigned (
-                board, first + i, amount_min (count - i, UNITS_COUNTED_BUCKETS_MAX), unassigned);
-        uint32_t units = board != NULL ? (uint32_t) amount_less (head->overbooking, unassigned[at]) : left[i];
-        for (uint32_t unit = 0; board != NULL && unit < board->layout.count && units < left[i]; unit++)
-            units += !board->layout.specs[unit].removed && units_board_is_free (board, unit, first + i, first + i + 1);
-        left[i] = taken[i] ? 0 : (uint32_t) amount_min (left[i], units);
-    }
-    call->arena->used = mark;
+    return board->is_shared ? page_of (board, bucket / PAGE_BUCKETS)->roomless[bucket % PAGE_BUCKETS] : 0;
 }
 
 /* ---- writing */
@@ -449,8 +429,7 @@ static struct key row_key (const struct units_stay *stay, uint32_t unit)
     return units_period_key (TABLE_UNIT_OCCUPANT, &stay->board->head.offer, unit, stay->now.end - 1);
 }
 
-/* Tells the rivals, and takes their bits out of the bitmaps. */
-static void close_resources (struct units_board *board)
+static void tell_rivals (struct units_board *board)
 {
     struct range changed[2] = {{UINT64_MAX, 0}, {UINT64_MAX, 0}}; /* freed, and sold */
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
@@ -462,7 +441,13 @@ static void close_resources (struct units_board *board)
         counter_freed_provider (board->change->call, &board->head.provider);
     for (size_t sold = 0; sold < 2; sold++)
         resources_tell (board->resources, changed[sold], sold);
+}
+
+/* Takes the bits of rivals and claims out of the bitmaps. */
+static void stop_sharing (struct units_board *board)
+{
     board->resources = NULL;
+    board->is_shared = false;
     for (size_t i = 0; i < UNITS_CACHED_PAGES; i++)
         if (board->change->pages[i] != NULL && board->change->pages[i]->board == board)
             board->change->pages[i]->board = NULL;
@@ -473,7 +458,9 @@ void units_board_write (struct units_board *board)
     struct service_call *call = board->change->call;
     uint8_t packed[UNITS_OCCUPANT_BYTES_MAX];
     if (board->resources != NULL)
-        close_resources (board);
+        tell_rivals (board);
+    if (board->is_shared)
+        stop_sharing (board);
     for (uint64_t page = next_changed_page (board, 0); page != UINT64_MAX; page = next_changed_page (board, page + 1))
         write_page (board, page);
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)

@@ -77,6 +77,7 @@ struct units_board {
     struct units_candidates *candidates;
     struct joined_list *combinations; /* units_join.h */
     struct resources *resources;      /* NULL: no other offer takes its units, and it has no buffers */
+    bool is_shared;                   /* rivals or claims may take its units */
     bool moves_nobody;                /* no stay makes way for another */
     bool knows_time;
     uint64_t now, past_before;       /* buckets; see units_board_time */
@@ -88,7 +89,8 @@ struct units_page {
     uint32_t number;
     uint32_t masks[UNITS_MAX];
     uint32_t
-        *lent; /* for a board with resources: the bits of `masks` that rivals and buffers take. They are not stored */
+        *lent; /* of a shared board: the bits of `masks` that rivals, buffers and claims take. They are not stored */
+    uint32_t roomless[COUNTER_PAGE_BUCKETS]; /* of a shared board: units_board_roomless */
 };
 
 /* The stays of one reservation before and after the change. */
@@ -109,6 +111,7 @@ struct units_change {
     struct units_move *spare_moves; /* for the search */
     uint64_t *untils;               /* for units_board_all_free_until */
     bool is_adoption;               /* the stays were sold before their offer had units */
+    bool is_counted;                /* the counters have its demand already */
     uint32_t mark;
     size_t steps, bytes;
     struct units_problem problem; /* the first one */
@@ -153,9 +156,8 @@ void units_board_lift (struct units_stay *stay);
 /* Precondition: the stay is lifted, and the units are free. */
 void units_board_put (struct units_stay *stay, const struct units_set *units);
 
-/* Lowers each of left[] to the number of units that rivals and stays leave, if the offer has rivals. */
-void units_limit_by_rivals (
-    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
+/* The portals' guests for whom no unit is left, on a night on which rivals have some. */
+uint32_t units_board_roomless (struct units_board *board, uint64_t bucket);
 
 /* Notes that overbooked stays may fit in these buckets now. */
 void units_board_note_room (struct units_board *board, uint64_t begin, uint64_t end);

@@ -1,6 +1,7 @@
 /* Edits of reservations' stays: putting them on the boards, and writing the result. */
 #include "node/services/inventory/units/units_board.h"
 
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
@@ -142,7 +143,7 @@ bool units_change_solve (struct units_change *change)
     for (struct waiting *waiting = first; waiting != NULL; waiting = waiting->next)
         if (waiting->required.count == 0 && waiting->stay->place->overbooked)
             (void) units_search (waiting->stay, NULL, &bucket);
-    return resource_kept_fit (change) && !change->call->damaged;
+    return resource_kept_fit (change) && load_borrowed_tables_fit (change) && !change->call->damaged;
 }
 
 /* ---- upgrades */
@@ -274,6 +275,8 @@ static size_t write_board (struct units_board *board)
     /* With overbooking, even a plain sale can let a waiting customer in: it may take the last free unit. */
     if (moved > 0 || board->freed_end > 0 || board->head.overbooking > 0)
         counter_freed (call, &board->head.offer);
+    if (board->freed_end > 0 && units_are_tables (&board->head) && !id_is_zero (&board->head.quota))
+        counter_freed_provider (call, &board->head.provider); /* the tables may have been lent */
     if (moved > 0 || board->freed_end > 0)
         units_tables_wake (board);
     return moved;
@@ -321,6 +324,8 @@ void units_offer_room (struct service_call *call, const struct id *offer, uint64
     struct key cursor = {.len = 0};
     struct units_occupant stay;
     size_t tried = 0, steps = 0;
+    const bool was_for_portal = call->for_portal;
+    call->for_portal = was_for_portal && call->rules < RULES_6; /* claims stop these guests, whoever has made room */
     for (size_t seen = 0; seen < OVERBOOKED_SEEN_MAX && tried < OVERBOOKED_TRIED_MAX && !call->damaged &&
                           steps < UNITS_CHANGE_STEPS_MAX && units_unassigned_next (call, offer, begin, &cursor, &stay);
          seen++)
@@ -328,6 +333,7 @@ void units_offer_room (struct service_call *call, const struct id *offer, uint64
             steps += assign_overbooked (call, &stay.reservation);
             tried++;
         }
+    call->for_portal = was_for_portal;
 }
 
 size_t units_change_commit (struct units_change *change)

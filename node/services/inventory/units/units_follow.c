@@ -2,6 +2,7 @@
 #include "node/services/inventory/units/units_board.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
@@ -344,6 +345,7 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
     bool continues[UNIT_BOOKING_STAYS_COUNT_MAX];
     change->demand = demand;
     change->is_adoption = demand->is_adopted;
+    change->is_counted = demand->is_counted;
     if (!demand->is_new)
         units_booking_load (call, &demand->reservation, &stored);
     bool complete = list_needed (change, demand->items, demand->count, &stored, &needed);
@@ -415,13 +417,21 @@ bool units_are_current (struct service_call *call, const struct units_demand *de
 
 /* ---- following */
 
+/* Since units_check, the counters have moved. A portal's block may now want what they have released, but comes second. */
 void units_follow (struct service_call *call, const struct units_demand *demand)
 {
     size_t mark = call->arena->used;
     struct units_change *change = units_join_edit_for (call, demand);
     if (!is_idle (change)) {
-        (void) units_change_solve (change);
+        if (!units_change_solve (change) && change->boards != NULL &&
+            claims_exist (call, &change->boards->head.provider)) {
+            call->arena->used = mark;
+            call->ignores_blocks = true;
+            change = units_join_edit_for (call, demand);
+            (void) units_change_solve (change);
+        }
         (void) units_settle (change, true);
+        call->ignores_blocks = false;
         units_make_left_dirty (change);
         (void) units_change_commit (change);
     }
@@ -462,7 +472,7 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
     case UNITS_CHOICE_TAKEN:
     case UNITS_NONE_FREE:
     case UNITS_FIXED_IS_USED:
-        if (counter_in_doubt (call, &shortage))
+        if (load_in_doubt (call, &shortage))
             break;
         refusal.has_bucket = true;
         refusal.bucket = problem->bucket;

@@ -1,7 +1,12 @@
 /* A room is occupied until its last guest is checked out, however long ago their stay ended. */
 #include "node/services/inventory/units/units.h"
 
+#include "node/services/base/amount.h"
+#include "node/services/inventory/stock/calendar.h"
+
 #define LOOKED_BACK_MAX 32 /* blocks and absent guests behind which the last guest of a room is still found */
+#define SEATED_MS (12 * UINT64_C (3600000)) /* how far from its booked time a party may be at its table */
+#define PARTIES_MAX 48                      /* of one table in those hours */
 
 bool units_stay_is_in (const struct unit_stay *stay, const struct id *offer, uint64_t unit)
 {
@@ -46,4 +51,39 @@ struct units_last_guest units_last_guest (
     }
     call->arena->used = mark;
     return last;
+}
+
+static bool is_seated (struct service_call *call, const struct id *offer, const struct units_occupant *party)
+{
+    const size_t mark = call->arena->used;
+    struct unit_booking booking = {0};
+    bool is_there = false;
+    if ((party->flags & UNITS_FLAG_ARRIVED) != 0)
+        units_booking_load (call, &party->reservation, &booking);
+    for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++)
+        is_there = is_there || (stay->arrived && !stay->left && stay->end == party->end &&
+                                   units_stay_is_in (stay, offer, party->units.numbers[0]));
+    call->arena->used = mark;
+    return is_there;
+}
+
+struct range units_seating_hours (struct service_call *call, const struct offer_head *head)
+{
+    return (struct range){calendar_bucket (call, head, amount_less (call->time_ms, SEATED_MS)),
+        calendar_bucket (call, head, call->time_ms + SEATED_MS) + 1};
+}
+
+const struct id *units_overstayer (
+    struct service_call *call, const struct offer_head *head, const struct units_set *units, const struct id *besides)
+{
+    const struct range hours = units_seating_hours (call, head);
+    struct units_occupant party;
+    for (size_t i = 0; i < units->count; i++)
+        for (uint64_t from = hours.begin, seen = 0;
+             seen < PARTIES_MAX && units_occupant_next (call, &head->offer, units->numbers[i], from, &party) &&
+             party.begin < hours.end;
+             from = party.end, seen++)
+            if (!id_equal (&party.reservation, besides) && is_seated (call, &head->offer, &party))
+                return service_clone (call, &party.reservation, 1, 0, sizeof (struct id));
+    return NULL;
 }

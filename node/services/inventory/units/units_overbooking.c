@@ -86,7 +86,7 @@ static bool is_within_allowance (const struct units_stay *stay)
         if (!units_count_unassigned (board, first, count, others))
             return false;
         for (size_t i = 0; i < count; i++)
-            if (others[i] >= allowed)
+            if (others[i] + units_board_roomless (board, first + i) >= allowed)
                 return false;
     }
     return true;

@@ -80,7 +80,7 @@ static enum condition condition_of (const struct units_stay *stay, uint32_t unit
     struct unit record;
     board->change->steps++;
     if (stay->now.end == board->now) /* a guest who is due out needs no clean room */
-        return is_taken_tonight (stay, unit) ||
+        return is_taken_tonight (stay, unit) || condition_left (board, &stay->now.reservation, unit) == OCCUPIED ||
                        resource_guests_find (board->resources, unit, board->now, &stay->now.reservation) != NULL
                    ? OCCUPIED
                    : CLEAN;
@@ -100,8 +100,7 @@ static bool is_due_out (const struct unit_booking *booking, uint64_t now)
     return true;
 }
 
-/* Whether the edit gives a guest the key to this room today. A guest who is checked in a day late may be in the room
- * already, but on the day of departure the next guest may be. A stay that ended before today is only recorded. */
+/* Whether the edit gives a guest the key to this room today. A stay that ended before today is only recorded. */
 static bool moves_in (const struct units_edit *edit, struct units_stay *stay)
 {
     struct units_board *board = stay->board;
@@ -109,17 +108,16 @@ static bool moves_in (const struct units_edit *edit, struct units_stay *stay)
         stay->now.units.count != 1)
         return false;
     units_board_time (board);
-    bool was_in_house = false;
+    bool had_arrived = false;
     for (size_t i = 0; i < edit->before.stays_count; i++) {
         const struct unit_stay *old = &edit->before.stays[i];
         if (old->arrived && units_stay_is_in (old, &board->head.offer, stay->now.units.numbers[0]))
             return false;
-        was_in_house = was_in_house || old->arrived;
+        had_arrived = had_arrived || old->arrived;
     }
     if (stay->now.end == board->now)
-        return !was_in_house && is_due_out (&edit->after, board->now);
-    return stay->now.begin == board->now ||
-           (was_in_house && stay->now.begin < board->now && stay->now.end > board->now);
+        return !had_arrived && is_due_out (&edit->after, board->now);
+    return stay->now.begin <= board->now && stay->now.end > board->now;
 }
 
 static bool is_exhausted (const struct units_change *change)
@@ -152,16 +150,67 @@ static bool move_to_room (struct units_stay *stay, enum condition wanted, bool a
     return false;
 }
 
-/* A room of another size is given only in place of an occupied one: a larger party may need it later. */
-static void move_in (struct units_stay *stay, bool may_move)
+static bool was_in_house (const struct units_edit *edit)
+{
+    for (size_t i = 0; i < edit->before.stays_count; i++)
+        if (edit->before.stays[i].arrived)
+            return true;
+    return false;
+}
+
+/* A room of another size is given only in place of an occupied one: a larger party may need it later. A guest who is
+ * checked in a day late may be in the room already, and so changes it only if somebody else is. */
+static void move_in (const struct units_edit *edit, struct units_stay *stay, bool may_move)
 {
     enum condition present = condition_of (stay, stay->now.units.numbers[0]);
+    if (present == DIRTY && stay->now.begin < stay->board->now && !was_in_house (edit))
+        return;
     for (enum condition wanted = CLEAN; may_move && wanted < present; wanted++)
         if (move_to_room (stay, wanted, present == OCCUPIED, false) ||
             move_to_room (stay, wanted, present == OCCUPIED, true))
             return;
     if (present == OCCUPIED)
         note_problem (stay, UNITS_OCCUPIED);
+}
+
+/* ---- sitting down */
+
+/* Whether the edit checks a party in to a table or court. */
+static bool sits_down (const struct units_edit *edit, struct units_stay *stay)
+{
+    if ((stay->now.flags & UNITS_FLAG_ARRIVED) == 0 || !zone_on_clock (calendar_bucket_s (&stay->board->head)))
+        return false;
+    for (size_t i = 0; i < edit->before.stays_count; i++)
+        if (edit->before.stays[i].arrived && edit->before.stays[i].begin < stay->now.end &&
+            stay->now.begin < edit->before.stays[i].end)
+            return false;
+    return stay->now.end > units_seating_hours (stay->board->change->call, &stay->board->head).begin;
+}
+
+static bool are_vacant (const struct units_stay *stay, const struct units_set *units)
+{
+    stay->board->change->steps += units->count;
+    return units_overstayer (stay->board->change->call, &stay->board->head, units, &stay->now.reservation) == NULL;
+}
+
+/* Many hosts check nobody out, so a party that has not left refuses nothing. */
+static void sit_at_vacant (struct units_stay *stay)
+{
+    const struct units_candidates *candidates = candidates_of (stay);
+    if (are_vacant (stay, &stay->now.units))
+        return;
+    for (size_t i = 0, searches = 0;
+         i < candidates->count && searches < SEARCHES_MAX && !is_exhausted (stay->board->change); i++) {
+        const struct units_set units = candidates->list[i].units;
+        const struct units_stay *other =
+            units_board_first (stay->board, units.numbers[0], stay->now.begin, stay->now.end);
+        if ((other != NULL && other != stay && (other->now.flags & ~UNITS_FLAG_WALK_IN) != 0) ||
+            !are_vacant (stay, &units))
+            continue;
+        if (try_move (stay, &units))
+            return;
+        searches++;
+    }
 }
 
 /* ---- undoing a check-out */
@@ -255,7 +304,9 @@ bool units_settle (struct units_change *change, bool may_move)
             if (!id_equal (&edit->reservation, &stay->now.reservation))
                 edit++;
             if (moves_in (edit, stay))
-                move_in (stay, may_move && !stay->pinned && (stay->now.flags & UNITS_FLAG_FIXED) == 0);
+                move_in (edit, stay, may_move && !stay->pinned && (stay->now.flags & UNITS_FLAG_FIXED) == 0);
+            else if (may_move && !stay->pinned && (stay->now.flags & UNITS_FLAG_FIXED) == 0 && sits_down (edit, stay))
+                sit_at_vacant (stay);
             else if (may_move && has_shrunk (edit, stay) && !units_is_fixed (stay))
                 fit_smaller_party (stay);
         }

@@ -7,6 +7,7 @@
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
 #define CHOICE_WORK 5
@@ -219,7 +220,7 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
         if (!offer_has_range (head, lines[i].bucket, 1)) {
             struct counter_shortage shortage = {
                 .verdict = COUNTER_OUT_OF_RANGE, .offer = head->offer, .bucket = (uint32_t) lines[i].bucket};
-            counter_refuse (call, &shortage, NULL);
+            load_refuse (call, &shortage, NULL);
             return false;
         }
         head->price_minor = price_in (call, head, lines[i].bucket);

@@ -3,6 +3,7 @@
 
 #include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
 uint32_t order_counter_left (struct service_call *call, const struct offer_head *head, uint64_t bucket)
@@ -177,9 +178,9 @@ bool order_move_stock (struct service_call *call, const struct id *customer, str
     const struct inventory_change change = {*customer, runs_of (call, returned), runs_of (call, taken)};
     if (!check_day (call, returned, taken, day))
         return false;
-    if (taken.count > 0 && counter_plan_check (inventory_plan (call, &change), &shortage) != COUNTER_FITS &&
+    if (taken.count > 0 && load_plan_check (inventory_plan (call, &change), &shortage) != COUNTER_FITS &&
         !PLANTED (STOCK_OVERSOLD)) {
-        counter_refuse (call, &shortage, NULL);
+        load_refuse (call, &shortage, NULL);
         return false;
     }
     maitre_assert (!call->answered);

@@ -1,0 +1,256 @@
+/* From a calendar's import to its claims. */
+#include "node/services/inventory/portal/portal.h"
+
+#include "node/services/base/amount.h"
+#include "node/services/base/item.h"
+#include "node/services/base/rows.h"
+#include "node/services/inventory/gate/inventory.h"
+#include "node/services/inventory/stock/supply.h"
+#include "node/services/inventory/units/load.h"
+
+#define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* that one calendar closes without a guest, in PORTAL_BLOCKS_MAX periods */
+
+struct listing {
+    const struct portal *portal;
+    struct claims claims;
+    bool is_whole;
+};
+
+static void add (struct listing *list, enum claim_kind kind, struct calendar_nights nights, struct range seconds)
+{
+    const struct claim claim = {kind, {amount_max (nights.begin, list->portal->today), nights.end}, seconds};
+    if (claim.nights.begin < claim.nights.end || seconds.end > list->portal->call->time_ms / 1000)
+        list->claims.list[list->claims.count++] = claim;
+}
+
+static void add_stay (struct listing *list, const struct calendar_stay *stay)
+{
+    const struct portal *portal = list->portal;
+    const struct range seconds = {stay->starts_s, stay->has_ends_s ? stay->ends_s : 0};
+    const bool waits = portal_is_waiting (portal, stay), is_timed = seconds.end > portal->call->time_ms / 1000;
+    struct calendar_nights lacking[2];
+    const size_t count = waits || is_timed ? portal_unbooked (portal, stay, lacking) : 0;
+    for (size_t i = 0; waits && i < count; i++)
+        add (list, CLAIM_GUEST, lacking[i], is_timed ? seconds : (struct range){0});
+    if (!is_timed || count > 0)
+        return;
+    if (portal_is_booked (portal->call, stay))
+        list->claims.list[list->claims.count++] =
+            (struct claim){CLAIM_TIMES, {stay->arrival, stay->departure}, seconds, stay->reservation};
+    else if (portal->calendar.has_url && !stay->gone && !stay->dismissed) /* the small hours of yesterday's hire */
+        add (list, CLAIM_GUEST, (struct calendar_nights){portal->today, portal->today}, seconds);
+}
+
+/* Until its first fetch at cluster version 6, a calendar knows only which nights have some tentative event. */
+static void add_entries (struct listing *list)
+{
+    const struct calendar_import *import = &list->portal->import;
+    for (size_t i = 0; !import->has_entries && i < import->taken.tentative.runs_count; i++)
+        add (list, CLAIM_TENTATIVE, import->taken.tentative.runs[i], (struct range){0});
+    for (const struct calendar_entry *entry = import->entries; entry < import->entries + import->entries_count; entry++)
+        add (list, entry->tentative ? CLAIM_TENTATIVE : CLAIM_BLOCK, entry->nights,
+            (struct range){entry->starts_s, entry->ends_s});
+}
+
+/* The nights on which the calendar's blocks, closures and echoes count: those that are on sale, up to the limits. */
+static struct calendar_nights closed_span (struct listing *list, struct night_set all)
+{
+    const struct portal *portal = list->portal;
+    struct calendar_nights span = {amount_max (portal->today, portal->head.first), portal->head.last + UINT64_C (1)};
+    all = night_set_common (portal->call, all, night_set_of (&(struct calendar_nights){span.begin, span.end}, 1));
+    for (size_t i = 0, nights = 0; i < all.runs_count && list->is_whole; i++) {
+        const uint64_t length = all.runs[i].end - all.runs[i].begin,
+                       room = i < PORTAL_BLOCKS_MAX ? NIGHTS_MAX - nights : 0;
+        nights += length;
+        list->is_whole = length <= room;
+        span.end = list->is_whole ? span.end : all.runs[i].begin + room;
+    }
+    /* The offer may get more dates before the next fetch. */
+    return (struct calendar_nights){
+        portal->today, list->is_whole ? amount_max (span.end, portal->today + NIGHTS_MAX) : span.end};
+}
+
+/* Those of a house's closed nights that were firm before, or whose rooms are all free now. */
+static struct night_set firm_nights (const struct portal *portal, struct night_set closed)
+{
+    struct service_call *call = portal->call;
+    const struct load_view view = {.claims.kinds = CLAIMS_OF_GUESTS, .is_exact = true, .without_quota = true};
+    if ((portal->head.features & OFFER_HAS_USE) == 0 || !offer_is_overnight (&portal->head))
+        return (struct night_set){0};
+    const struct claims stored = claims_load (call, &portal->head, &portal->calendar.calendar);
+    struct calendar_nights *runs =
+        service_alloc (call, (stored.count + portal->import.blocked_count + NIGHTS_MAX) * sizeof *runs);
+    size_t count = 0;
+    for (const struct claim *claim = stored.list; claim < stored.list + stored.count; claim++)
+        if (claim->is_firm)
+            runs[count++] = (struct calendar_nights){claim->nights.begin, claim->nights.end};
+    for (size_t i = 0; i < portal->import.blocked_count; i++) /* of cluster version 5 */
+        runs[count++] = portal->import.blocked[i];
+    const struct night_set known = night_set_of (runs, count);
+    runs += count;
+    const struct night_set others = night_set_minus (call, closed, known);
+    struct load *loads = service_alloc (call, COUNTER_PAGE_BUCKETS * sizeof *loads);
+    count = 0;
+    for (const struct calendar_nights *run = others.runs; run < others.runs + others.runs_count; run++)
+        for (uint64_t at = run->begin; at < run->end; at = load_page_of (at).end) {
+            const struct range part = range_common (load_page_of (at), (struct range){at, run->end});
+            inventory_load (call, &portal->head, RESOURCE_WHOLE, part, &view, loads);
+            for (uint64_t night = part.begin; night < part.end && count < NIGHTS_MAX; night++)
+                if (!loads[night - part.begin].is_taken)
+                    runs[count++] = (struct calendar_nights){night, night + 1};
+        }
+    struct night_set firm = night_set_common (call, closed, night_set_union (call, known, night_set_of (runs, count)));
+    firm.runs_count = amount_min (firm.runs_count, PORTAL_BLOCKS_MAX);
+    return firm;
+}
+
+static void add_set (struct listing *list, enum claim_kind kind, struct night_set set, bool is_firm)
+{
+    const size_t first = list->claims.count;
+    for (size_t i = 0; i < set.runs_count; i++)
+        add (list, kind, set.runs[i], (struct range){0});
+    for (size_t i = first; i < list->claims.count; i++)
+        list->claims.list[i].is_firm = is_firm;
+}
+
+static void add_closed (struct listing *list)
+{
+    struct service_call *call = list->portal->call;
+    const struct calendar_import *import = &list->portal->import;
+    const struct night_set sets[] = {
+        {.runs = import->wanted, .runs_count = import->wanted_count}, import->taken.closures, import->taken.echoes};
+    static const enum claim_kind kinds[] = {CLAIM_BLOCK, CLAIM_CLOSURE, CLAIM_ECHO};
+    struct calendar_nights span =
+        closed_span (list, night_set_union (call, sets[0], night_set_union (call, sets[1], sets[2])));
+    const struct night_set firm = firm_nights (
+        list->portal, night_set_common (call, night_set_union (call, sets[0], sets[1]), night_set_of (&span, 1)));
+    for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
+        const struct night_set set = night_set_common (call, sets[k], night_set_of (&span, 1));
+        add_set (list, kinds[k], night_set_common (call, set, firm), true);
+        add_set (list, kinds[k], night_set_minus (call, set, firm), false);
+    }
+}
+
+static struct listing list_claims (const struct portal *portal)
+{
+    const struct calendar_import *import = &portal->import;
+    const struct calendar_taken *taken = &import->taken;
+    const size_t most = 2 * import->stays_count + import->entries_count + taken->tentative.runs_count +
+                        2 * (import->wanted_count + taken->closures.runs_count + taken->echoes.runs_count +
+                                3 * (size_t) PORTAL_BLOCKS_MAX);
+    struct listing list = {portal,
+        {portal->calendar.calendar,
+            portal->calendar.has_unit ? (uint32_t) portal->calendar.unit_number : CLAIM_ANY_UNIT, 0,
+            service_alloc (portal->call, most * sizeof (struct claim))},
+        true};
+    for (size_t i = 0; i < import->stays_count; i++)
+        add_stay (&list, &import->stays[i]);
+    if (!portal->calendar.ignore_blocks) {
+        add_entries (&list);
+        add_closed (&list);
+    }
+    return list;
+}
+
+/* The past nights of the stored claims, which the new ones lack. */
+static struct range past_nights (const struct portal *portal)
+{
+    const size_t mark = portal->call->arena->used;
+    const struct claims stored = claims_load (portal->call, &portal->head, &portal->calendar.calendar);
+    struct range past = {portal->today, portal->today};
+    for (size_t i = 0; i < stored.count; i++)
+        if (stored.list[i].kind != CLAIM_TIMES)
+            past.begin = amount_min (past.begin, stored.list[i].nights.begin);
+    portal->call->arena->used = mark;
+    past.begin = amount_max (past.begin, amount_less (portal->today, NIGHTS_MAX));
+    return past;
+}
+
+bool portal_claims_follow (struct portal *portal)
+{
+    struct service_call *call = portal->call;
+    const size_t mark = call->arena->used;
+    if (!portal->import.converted)
+        return portal_blocks_follow (portal, NULL);
+    const struct range past = past_nights (portal);
+    const uint32_t *before = load_claimed (call, &portal->head, past);
+    const struct listing list = list_claims (portal);
+    inventory_claim (call, &portal->head, &list.claims);
+    const uint32_t *after = load_claimed (call, &portal->head, past);
+    for (uint64_t night = past.begin; night < past.end; night++) /* reports still count them as not available */
+        for (uint32_t rooms = after[night - past.begin]; rooms < before[night - past.begin]; rooms++)
+            supply_keep_block (call, &portal->head.offer, night, night + 1);
+    call->arena->used = mark;
+    return list.is_whole;
+}
+
+/* The claims come first, so that nothing is free in between. */
+bool portal_open_to_change (struct service_call *call, const struct calendar *calendar, struct portal *portal)
+{
+    if (!portal_open (call, calendar, portal))
+        return false;
+    if (call->rules >= RULES_6 && !portal->import.converted) {
+        portal->import.has_converted = portal->import.converted = true;
+        (void) portal_claims_follow (portal);
+        (void) portal_blocks_follow (portal, NULL);
+        portal_store (portal);
+    }
+    return !call->damaged;
+}
+
+/* ---- the times that outlast a calendar */
+
+static bool still_needs (const struct reservation *booked, const struct id *calendar, const struct claim *times)
+{
+    for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count; i++)
+        if (id_equal (&booked->calendar, calendar) && booked->items[i].first <= times->nights.begin &&
+            times->nights.begin < reserve_item_end (&booked->items[i]))
+            return true;
+    return false;
+}
+
+void portal_claims_drop_times (struct service_call *call, const struct id *calendar, const struct reservation *booked)
+{
+    const size_t mark = call->arena->used;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct id provider = offer_head_of (call, &booked->items[i].offer).provider;
+        for (struct key at = {.len = 0}; rows_next (call->state, key_entity (TABLE_CLAIM, &provider), &at);
+             call->arena->used = mark) {
+            const struct id owner = rows_last_id (&at);
+            struct id offer;
+            if (!id_equal (&owner, calendar) || !key_read_id (key_of (&at), 1 + ID_SIZE, &offer))
+                continue;
+            struct offer_head head = offer_head_of (call, &offer);
+            struct claims claims = claims_load (call, &head, calendar);
+            size_t kept = 0;
+            for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++)
+                if (id_equal (&claim->reservation, &booked->reservation) ? still_needs (booked, calendar, claim)
+                                                                         : claim->seconds.end > call->time_ms / 1000)
+                    claims.list[kept++] = *claim;
+            claims.count = kept;
+            inventory_claim (call, &head, &claims);
+        }
+    }
+}
+
+/* ---- the recount */
+
+static uint64_t guest_nights (const struct claims *claims, uint64_t from)
+{
+    uint64_t nights = 0;
+    for (const struct claim *claim = claims->list; claim < claims->list + claims->count; claim++)
+        nights +=
+            claim->kind == CLAIM_GUEST ? amount_less (claim->nights.end, amount_max (claim->nights.begin, from)) : 0;
+    return nights;
+}
+
+/* The margin allows for a change of the time zone. */
+bool portal_claims_are_current (const struct portal *portal)
+{
+    const struct claims stored = claims_load (portal->call, &portal->head, &portal->calendar.calendar);
+    if (!portal->import.converted)
+        return stored.count == 0;
+    const struct listing expected = list_claims (portal);
+    return guest_nights (&stored, portal->today + 2) == guest_nights (&expected.claims, portal->today + 2) &&
+           (stored.count == 0 || (portal->head.features & OFFER_HAS_CLAIMS) != 0);
+}

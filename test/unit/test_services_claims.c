@@ -1,0 +1,339 @@
+/* What a portal shows as taken is demand, whether or not it could be booked. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "test/support/portal_rig.h"
+#include "test/support/venue_rig.h"
+
+#define SOLD_OUT(offer, first) assert_refused (try_book (&(offer), first, 1, &(struct id){{0}}), REFUSED, "SOLD_OUT")
+
+static struct id inn (const char *names)
+{
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, strlen (names));
+    assert_ok (add_units (&rooms, names));
+    return rooms;
+}
+
+static struct id house_of (const char *names)
+{
+    const struct id house = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (take (&house, names));
+    return house;
+}
+
+static struct id rate_on (const struct id *quota)
+{
+    struct put_offer_request put = nights_request (&hotel, 2);
+    put.has_quota = true;
+    put.quota = *quota;
+    return world_put_offer (w, &put);
+}
+
+static struct id day_hall (uint64_t from_hour, uint64_t to_hour)
+{
+    const struct id hall = venue (OFFER_KIND_HALL, 1440, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {60 * from_hour, 60 * to_hour}}));
+    return hall;
+}
+
+static struct id hourly_hall (void)
+{
+    const struct id hall = venue (OFFER_KIND_HALL, 60, 1);
+    assert_ok (take (&hall, "H"));
+    return hall;
+}
+
+static struct portal_event tentative (struct portal_event asked)
+{
+    asked.has_tentative = asked.tentative = true;
+    return asked;
+}
+
+static struct portal_event party_at (const char *summary, uint64_t day, uint64_t from_hour, uint64_t to_hour)
+{
+    struct portal_event party = event (NULL, summary, (int) (day - today), (int) (day - today));
+    party.has_start_minute = party.has_end_minute = true;
+    party.start_minute = from_hour * 60;
+    party.end_minute = to_hour * 60;
+    return party;
+}
+
+static void test_claims__a_guest_whose_room_is_taken_needs_another (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), listing = connect_portal (&rooms, "A");
+    const struct id direct = book (&alice, &rooms, today + 1, 5);
+    assert_ok (assign (&direct, "A"));
+    (void) book (&bob, &rooms, today + 1, 1);
+    (void) IMPORT (&listing, event ("x", BOOKED, 1, 3), tentative (event ("y", BOOKED, 4, 5)));
+    assert_string_equal (free_nights (&rooms), "2001012222");
+    SOLD_OUT (rooms, today + 2);
+    SOLD_OUT (rooms, today + 4);
+    assert_int_equal (only_conflict ().kind, CALENDAR_CONFLICT_KIND_NOT_BOOKED);
+}
+
+static void test_claims__the_guest_of_a_suite_keeps_a_room (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), suite_a = house_of ("A"), listing = connect_portal (&suite_a, NULL);
+    const struct id direct = book (&alice, &rooms, today + 2, 1);
+    assert_ok (assign (&direct, "A"));
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 2, 3)), 0, 0, 0, 1);
+    SOLD_OUT (rooms, today + 2);
+}
+
+static void test_claims__each_tentative_event_keeps_a_room (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), listing = connect_portal (&rooms, NULL);
+    (void) IMPORT (&listing, tentative (event ("x", BOOKED, 1, 3)), tentative (event ("y", BOOKED, 2, 4)));
+    assert_string_equal (free_nights (&rooms), "2101222222");
+}
+
+static void test_claims__a_let_house_closes_the_export_of_every_rate (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), saver = rate_on (&rooms), house = house_of ("AB");
+    const struct id listing = connect_portal (&saver, NULL);
+    (void) book (&alice, &house, today + 3, 2);
+    assert_string_equal (exported (&listing), "N3-5");
+}
+
+static void test_claims__a_block_outlasts_what_it_covered (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), first = connect_portal (&rooms, NULL), second = connect_portal (&rooms, NULL);
+    const struct id direct = book (&alice, &rooms, today + 1, 1);
+    (void) IMPORT (&first, event ("a", BLOCKED, 3, 4));
+    (void) IMPORT (&second, event ("b", BLOCKED, 1, 2), event ("c", BLOCKED, 3, 4));
+    assert_ok (world_resolve (w, CANCEL, &desk, &direct));
+    (void) import (&first, NULL, 0);
+    assert_string_equal (free_nights (&rooms), "1010111111");
+}
+
+static void test_claims__a_closed_house_stays_closed_beside_a_portals_guest (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), house = house_of ("AB");
+    const struct id of_house = connect_portal (&house, NULL), of_room = connect_portal (&rooms, "A");
+    (void) IMPORT (&of_house, event ("own", BLOCKED, 1, 3));
+    assert_changes (IMPORT (&of_room, event ("x", BOOKED, 2, 5)), 1, 0, 0, 0);
+    (void) IMPORT (&of_house, event ("own", BLOCKED, 1, 5)); /* the further nights are an echo */
+    assert_string_equal (free_nights (&rooms), "2001122222");
+}
+
+/* Three rooms of two types draw on one quota, as does a rate without named rooms. */
+static void test_claims__a_house_counts_against_the_quota_of_all_its_rooms (void **state)
+{
+    (void) state;
+    const struct id wing = venue (OFFER_KIND_QUOTA, 1440, 3), doubles = inn ("AB"), single = inn ("C");
+    const struct id agent = rate_on (&wing), house = house_of ("ABC"), suite_a = house_of ("A");
+    assert_ok (PATCH (doubles, .has_quota = true, .quota = wing));
+    assert_ok (PATCH (single, .has_quota = true, .quota = wing));
+    (void) book (&alice, &agent, today + 1, 2);
+    SOLD_OUT (house, today + 1);
+    (void) book (&alice, &suite_a, today + 2, 1);
+    const struct id listing = connect_portal (&suite_a, NULL);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 2, 3)), 0, 0, 0, 1);
+    SOLD_OUT (single, today + 2);
+}
+
+static void test_claims__a_guest_who_leaves_a_house_for_one_of_its_rooms_gets_it (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), house = house_of ("AB"), listing = connect_portal (&house, NULL);
+    const struct id guest = book (&alice, &house, today + 1, 2);
+    (void) IMPORT (&listing, event ("echo", BLOCKED, 1, 3));
+    assert_ok (move (&desk, &guest, &rooms, today + 1, 2));
+    assert_int_not_equal (unit_of (&guest), '-');
+}
+
+static void test_claims__an_unmoved_guest_gives_up_their_old_night (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 3)), 1, 0, 0, 0);
+    (void) book (&alice, &rooms, today + 4, 1);
+    assert_int_equal (IMPORT (&listing, event ("x", BOOKED, 2, 5)).conflicts, 1);
+    assert_string_equal (free_nights (&rooms), "1100011111");
+}
+
+static void test_claims__events_without_a_booking_take_their_hours (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    (void) IMPORT (&listing, tentative (party_at (BOOKED, TUESDAY, 19, 22)), party_at (BLOCKED, TUESDAY + 2, 19, 22));
+    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
+    SOLD_OUT (hourly, hour_at (TUESDAY + 2, 20));
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 22), 1);
+}
+
+static void test_claims__a_morning_event_takes_the_hire_that_it_overlaps (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (12, 34), listing = connect_portal (&hall, NULL);
+    assert_changes (IMPORT (&listing, party_at (BOOKED, TUESDAY, 8, 11)), 1, 0, 0, 0);
+    SOLD_OUT (hall, TUESDAY - 1);
+    (void) book (&bob, &hall, TUESDAY, 1);
+}
+
+static void test_claims__an_unbooked_event_keeps_its_hours_after_midnight (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (12, 34), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 13), 1);
+    assert_changes (IMPORT (&listing, party_at (BOOKED, TUESDAY + 1, 4, 9)), 0, 0, 0, 1);
+    w->now_ms = second_at (TUESDAY + 1, 1) * 1000;
+    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY + 1, 4, 9));
+    SOLD_OUT (hourly, hour_at (TUESDAY + 1, 5));
+}
+
+static size_t listed_conflicts (bool overlaps)
+{
+    struct calendar_conflicts_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_CALENDAR_CONFLICTS, &desk,
+        &(struct calendar_conflicts_request){.provider = hotel, .has_overlaps = overlaps, .overlaps = overlaps}));
+    world_reply (w, &calendar_conflicts_reply_type, &reply);
+    return reply.conflicts_count;
+}
+
+static void test_claims__a_clash_of_hours_is_one_conflict (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    const struct id direct = book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
+    assert_int_equal (IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22)).booked, 1);
+    assert_int_equal (listed_conflicts (false), 0);
+    assert_int_equal (listed_conflicts (true), 1);
+    assert_ok (world_resolve (w, CANCEL, &desk, &direct));
+    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22));
+    assert_int_equal (listed_conflicts (true), 0);
+}
+
+static void test_claims__the_far_end_of_a_feed_is_no_guest (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    for (int day = 0; day < 3; day++, w->now_ms += DAY_MS) {
+        assert_changes (IMPORT (&listing, event ("x", CLOSED, 360, 365 + day)), 0, 0, 0, 0);
+        SOLD_OUT (rooms, today + 364 + (uint64_t) day);
+    }
+}
+
+static enum status choose (const struct id *listing, const char *title, uint64_t meaning)
+{
+    return world_call (w, METHOD_NUMBER_CALENDAR_UPDATE, &admin,
+        &(struct calendar_update_request){.calendar = *listing,
+            .has_titles = true,
+            .titles = &(struct calendar_title){.title = bytes_text (title), .meaning = meaning},
+            .titles_count = 1});
+}
+
+static void test_claims__the_owner_sees_and_chooses_what_a_title_means (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    struct portal_event feed[] = {event ("a", "Owner - Ann", 1, 2), event ("b", "OWNER - Bob", 3, 4)};
+    assert_changes (import (&listing, feed, 2), 2, 0, 0, 0);
+    const struct calendar shown = read_calendar (&admin, &listing);
+    assert_int_equal (shown.titles_count, 1);
+    assert_true (bytes_equal (shown.titles->title, BYTES_LITERAL ("Owner")));
+    assert_int_equal (shown.titles->meaning, CALENDAR_MEANING_GUEST);
+    assert_int_equal (shown.titles->events, 2);
+    assert_ok (choose (&listing, "owner", CALENDAR_MEANING_BLOCK));
+    assert_changes (import (&listing, feed, 2), 0, 0, 2, 0);
+    assert_string_equal (free_nights (&rooms), "1010111111");
+    assert_ok (choose (&listing, "owner", CALENDAR_MEANING_FREE));
+    (void) import (&listing, feed, 2);
+    assert_string_equal (free_nights (&rooms), "1111111111");
+    assert_ok (choose (&listing, "owner", CALENDAR_MEANING_AUTOMATIC));
+    assert_changes (import (&listing, feed, 2), 2, 0, 0, 0);
+    assert_ok (choose (&listing, "owner", CALENDAR_MEANING_FREE));
+    assert_changes (import (&listing, feed, 2), 0, 0, 2, 0);
+}
+
+static void test_claims__disconnecting_warns_of_guests_without_a_booking (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    struct calendar_request request = {.calendar = listing, .has_ask_first = true, .ask_first = true};
+    struct calendar_remove_reply reply;
+    (void) IMPORT (&listing, tentative (event ("x", BOOKED, 1, 3)));
+    assert_refused (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &request), REFUSED, "NOT_KEPT");
+    SOLD_OUT (rooms, today + 1);
+    request.ask_first = false;
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &request));
+    world_reply (w, &calendar_remove_reply_type, &reply);
+    assert_true (reply.has_warning);
+    assert_string_equal (free_nights (&rooms), "1111111111");
+}
+
+static int setup_version_5 (void **state)
+{
+    (void) state;
+    return setup_under (RULES_5, 2);
+}
+
+static void test_claims__the_upgrade_frees_nothing (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), of_room = connect_portal (&rooms, "A"), of_type = connect_portal (&rooms, NULL);
+    (void) IMPORT (&of_room, event ("a", BLOCKED, 1, 3), event ("b", BOOKED, 5, 6));
+    (void) IMPORT (&of_type, tentative (event ("c", BOOKED, 2, 4)));
+    const struct id booked = booking_from (5);
+    const uint64_t version = world_reservation (w, &booked).version;
+    assert_string_equal (free_nights (&rooms), "2101212222");
+    world_raise (w, RULES_6);
+    for (int steps = 0; steps < 10; steps++, (void) world_tick (w))
+        assert_string_equal (free_nights (&rooms), "2101212222");
+    assert_int_equal (world_reservation (w, &booked).version, version);
+    (void) import (&of_room, NULL, 0);
+    (void) import (&of_type, NULL, 0);
+    assert_string_equal (free_nights (&rooms), "2222222222");
+}
+
+static void test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), suite_a = house_of ("A"), listing = connect_portal (&rooms, "B");
+    assert_ok (PATCH (rooms, .has_policy = true, .policy = {.has_overbooking = true, .overbooking = 1}));
+    (void) IMPORT (&listing, event ("a", BLOCKED, 1, 2));
+    (void) book (&alice, &suite_a, today + 1, 1);
+    const struct id extra = book (&bob, &rooms, today + 1, 1);
+    world_raise (w, RULES_6);
+    for (int steps = 0; steps < 10; steps++)
+        (void) world_tick (w);
+    assert_int_equal (unit_of (&extra), '-');
+    SOLD_OUT (rooms, today + 1);
+}
+
+int main (void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
+    const struct CMUnitTest tests[] = {
+        TEST (test_claims__a_guest_whose_room_is_taken_needs_another),
+        TEST (test_claims__the_guest_of_a_suite_keeps_a_room),
+        TEST (test_claims__each_tentative_event_keeps_a_room),
+        TEST (test_claims__a_let_house_closes_the_export_of_every_rate),
+        TEST (test_claims__a_block_outlasts_what_it_covered),
+        TEST (test_claims__a_closed_house_stays_closed_beside_a_portals_guest),
+        TEST (test_claims__a_house_counts_against_the_quota_of_all_its_rooms),
+        TEST (test_claims__a_guest_who_leaves_a_house_for_one_of_its_rooms_gets_it),
+        TEST (test_claims__an_unmoved_guest_gives_up_their_old_night),
+        TEST (test_claims__events_without_a_booking_take_their_hours),
+        TEST (test_claims__a_morning_event_takes_the_hire_that_it_overlaps),
+        TEST (test_claims__an_unbooked_event_keeps_its_hours_after_midnight),
+        TEST (test_claims__a_clash_of_hours_is_one_conflict),
+        TEST (test_claims__the_far_end_of_a_feed_is_no_guest),
+        TEST (test_claims__the_owner_sees_and_chooses_what_a_title_means),
+        TEST (test_claims__disconnecting_warns_of_guests_without_a_booking),
+        cmocka_unit_test_setup_teardown (test_claims__the_upgrade_frees_nothing, setup_version_5, teardown),
+        cmocka_unit_test_setup_teardown (
+            test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest, setup_version_5, teardown),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
