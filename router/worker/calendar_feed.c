@@ -182,9 +182,12 @@ static uint64_t instant_without_minutes (bool has_minute, uint64_t time_ms)
 
 void calendar_feed_downgrade (struct calendar_feed *feed, int version)
 {
-    feed->complete_until = 0;
+    feed->complete_until = version < 5 ? 0 : feed->complete_until;
     for (size_t i = 0; i < feed->count; i++) {
         struct maitred_portal_event *event = &feed->events[i];
+        event->has_unknown_zone = event->unknown_zone = false;
+        if (version == 5)
+            continue;
         event->start_ms = instant_without_minutes (event->has_start_minute, event->start_ms);
         event->end_ms = instant_without_minutes (event->has_end_minute, event->end_ms);
         event->has_start_ms = event->start_ms > 0;

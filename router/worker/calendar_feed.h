@@ -31,7 +31,6 @@ struct calendar_feed {
     struct maitred_portal_event events[CALENDAR_FEED_EVENTS_MAX];
     struct calendar_feed_texts {
         char zones[2][65]; /* the TZID of its start and end, or empty */
-        bool unknown_zone; /* neither tzdata nor the feed defines one of them, so that time counts as floating */
         char uid[201], summary[61], description[201];
     } texts[CALENDAR_FEED_EVENTS_MAX];
 };

@@ -123,7 +123,7 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
     else
         snprintf (fetch->feed.error, sizeof fetch->feed.error, "%s", run->error);
     enum task_end end = report (run, calendar, &fetch->feed);
-    for (int version = 4;
+    for (int version = 5;
          version >= 3 && end == TASK_AGAIN && strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0;
          version--) {
         /* Older cluster versions lack some fields, and the feed's other stays must not wait for the upgrade. */

@@ -58,16 +58,18 @@ static void put_period (
         out->end_minute = (uint32_t) (calendar_second_of_day (end->written.local_s) / 60);
 }
 
-static void put_zones (struct calendar_feed_texts *texts, const struct calendar_period *period)
+/* Returns whether a zone is named that neither tzdata nor the feed defines. */
+static bool put_zones (struct calendar_feed_texts *texts, const struct calendar_period *period)
 {
     const struct calendar_time *times[2] = {&period->start, &period->end};
-    texts->unknown_zone = false;
+    bool is_unknown = false;
     for (size_t i = 0; i < 2; i++) {
         const struct calendar_zone *zone = times[i]->zone;
         calendar_event_copy_text (
             zone != NULL ? calendar_zone_name (zone) : NULL, texts->zones[i], sizeof texts->zones[i]);
-        texts->unknown_zone |= zone != NULL && !times[i]->has_instant;
+        is_unknown |= zone != NULL && !times[i]->has_instant;
     }
+    return is_unknown;
 }
 
 static const char *put_text (char *out, const char *text)
@@ -92,7 +94,7 @@ static void put_event (struct calendar_list *list, size_t at, const struct calen
         .has_transparent = event->is_transparent,
         .transparent = event->is_transparent};
     put_period (out, &period->start, &period->end);
-    put_zones (texts, period);
+    out->has_unknown_zone = out->unknown_zone = put_zones (texts, period);
     list->repetitions[at] = repetition != NULL ? *repetition : (struct calendar_repetition){0};
     if (repetition != NULL)
         snprintf (texts->uid, sizeof texts->uid, "%016llx/%lld", (unsigned long long) event->uid_hash,

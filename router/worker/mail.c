@@ -338,7 +338,9 @@ static enum task_end alert (struct run *run, const struct maitred_task *task, st
 
 static enum task_end tell_conflicts (struct run *run, const struct maitred_task *task)
 {
-    const struct maitred_calendar_conflicts_request request = {.provider = task->provider, .calendar = task->about};
+    const bool overlaps = task->data.len > 1; /* only a node that knows them says so */
+    const struct maitred_calendar_conflicts_request request = {
+        .provider = task->provider, .calendar = task->about, .has_overlaps = overlaps, .overlaps = overlaps};
     struct maitred_calendar_conflicts_reply *found = NULL;
     if (maitred_calendar_conflicts (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);

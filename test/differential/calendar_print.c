@@ -42,7 +42,7 @@ int main (int argc, char **argv)
         calendar_feed_read (&feed, text, strlen (text), (uint32_t) strtoul (argv[1], NULL, 10));
         printf ("feed %s\n", feed.error);
         for (size_t i = 0; i < feed.count; i++)
-            print_event (&feed.events[i], feed.texts[i].unknown_zone);
+            print_event (&feed.events[i], feed.events[i].unknown_zone);
     }
     free (text);
     return 0;

@@ -492,7 +492,7 @@ static void put_conflicts (struct text *text, const struct mail_about *about, st
         put (text, "  %s", line);
         put_day_number (text, ": ", conflict->arrival);
         put_day_number (text, " - ", conflict->departure);
-        if (kind <= MAIL_WORD_CONFLICT_CANCELLED_HERE - MAIL_WORD_CONFLICT_NOT_BOOKED)
+        if (kind <= MAIL_WORD_CONFLICT_OVERLAPS - MAIL_WORD_CONFLICT_NOT_BOOKED)
             put (text, "\r\n%s", word (text, MAIL_WORD_CONFLICT_NOT_BOOKED + kind));
         put (text, "\r\n\r\n");
     }

@@ -86,6 +86,8 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
         "Das Portal führt diesen Aufenthalt nicht mehr, aber hier ist er noch gebucht.",
     [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
         "Dieser Aufenthalt wurde hier storniert oder verkürzt, aber das Portal führt ihn noch.",
+    [MAIL_WORD_CONFLICT_OVERLAPS] =
+        "Diese Veranstaltung ist hier gebucht, überschneidet sich aber mit einer anderen Buchung.",
     [MAIL_WORD_CONFLICTS_MORE] = "Weitere Konflikte",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Konflikte ansehen",
     [MAIL_WORD_DIGEST] = "etwas wartet auf Sie",

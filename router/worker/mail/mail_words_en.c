@@ -80,6 +80,7 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_CONFLICT_NOT_MOVED] = "The portal has moved a stay to these dates, but it could not be moved here.",
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "The portal no longer has this stay, but it is still booked here.",
     [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "This stay was cancelled or shortened here, but the portal still has it.",
+    [MAIL_WORD_CONFLICT_OVERLAPS] = "This event is booked here, but its times overlap another booking.",
     [MAIL_WORD_CONFLICTS_MORE] = "Further conflicts",
     [MAIL_WORD_CONFLICTS_BUTTON] = "See the conflicts",
     [MAIL_WORD_DIGEST] = "something is waiting for you",

@@ -83,6 +83,7 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "Esta estancia ya no figura en el portal, pero sigue reservada aquí.",
     [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
         "Esta estancia se canceló o se acortó aquí, pero sigue figurando en el portal.",
+    [MAIL_WORD_CONFLICT_OVERLAPS] = "Este evento está reservado aquí, pero su horario coincide con otra reserva.",
     [MAIL_WORD_CONFLICTS_MORE] = "Otros conflictos",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Ver los conflictos",
     [MAIL_WORD_DIGEST] = "tiene asuntos pendientes",

@@ -83,6 +83,8 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "Ce séjour ne figure plus sur le portail, mais il est toujours réservé ici.",
     [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
         "Ce séjour a été annulé ou raccourci ici, mais il figure toujours sur le portail.",
+    [MAIL_WORD_CONFLICT_OVERLAPS] =
+        "Cet événement est réservé ici, mais ses horaires chevauchent une autre réservation.",
     [MAIL_WORD_CONFLICTS_MORE] = "Autres conflits",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Voir les conflits",
     [MAIL_WORD_DIGEST] = "des éléments vous attendent",

@@ -135,7 +135,7 @@ static void test_calendar_feed__reads_a_zone_that_the_feed_defines (void **state
     assert_events (ZONE ("US Mountain Standard Time", ARIZONA)
                        EVENT ("DTSTART;TZID=US Mountain Standard Time:20470501T120000\nDURATION:PT3H"),
         "1@12:00=19h 1@15:00=22h");
-    assert_false (feed.texts[0].unknown_zone);
+    assert_false (feed.events[0].unknown_zone);
     assert_events (EVENT ("DTSTART;TZID=\"(UTC+01:00) Bern, Rome\":20470501T120000\nDURATION:P200D")
                        ZONE ("(UTC+01:00) Bern\\, Rome", WINTER ("") SUMMER ("")),
         "1@12:00=10h 201@12:00=4811h");
@@ -164,12 +164,12 @@ static void test_calendar_feed__marks_a_zone_that_nothing_defines (void **state)
     (void) state;
     assert_events (EVENT ("DTSTART;TZID=Moon:20470501T120000") EVENT ("DTSTART:20470501T120000"),
         "1@12:00 1@12:00, 1@12:00 1@12:00");
-    assert_true (feed.texts[0].unknown_zone && !feed.texts[1].unknown_zone);
+    assert_true (feed.events[0].unknown_zone && !feed.events[1].unknown_zone);
     assert_string_equal (feed.texts[0].zones[0], "Moon");
     assert_events (ZONE ("Z", OBSERVANCE ("STANDARD", "16010101T000000", "+0100", "soon", ""))
                        EVENT ("DTSTART;TZID=Z:20470501T120000"),
         "1@12:00 1@12:00");
-    assert_true (feed.texts[0].unknown_zone);
+    assert_true (feed.events[0].unknown_zone);
 }
 
 static void test_calendar_feed__counts_the_hours_of_a_duration_exactly (void **state)
