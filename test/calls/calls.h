@@ -360,7 +360,7 @@ struct calls_position {
     void (*fail) (const char *what); /* reports a failure instead of calls_fail */
     uint64_t seed, step, deletions;
     uint64_t laws; /* the option --laws */
-    bool stories;
+    bool stories, portals;
     bool trace; /* prints every call, and recounts after every step */
 };
 extern struct calls_position calls_position;

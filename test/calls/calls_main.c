@@ -6,9 +6,11 @@
 
 #include "test/calls/laws.h"
 #include "test/calls/joint.h"
+#include "test/calls/manor.h"
 #include "test/calls/things.h"
 #include "test/sim/planted.h"
 
+#define PORTAL_WORLD_STEPS 100
 #define WORLD_STEPS 500
 #define RECOUNT_STEPS 125
 
@@ -24,6 +26,7 @@ static const char usage[] =
     "  --seeds N     the same, counted in worlds\n"
     "  --laws N      the percentage of steps that also test the laws of money (default 3)\n"
     "  --stories     in place of random calls, each world tells stories of inventory and of joint bookings\n"
+    "  --portals     in place of random calls, each world of 100 steps is a business that also sells through portals\n"
     "  --plant NAME  with that planted bug; needs a build with -DMAITRED_PLANTED=ON\n"
     "  --trace       print every call, and recount the stock after every step\n"
     "  --counts      print how often each call was made, and how often it succeeded\n"
@@ -31,7 +34,7 @@ static const char usage[] =
     "Exit 1 when an invariant does not hold, 2 for wrong options.\n";
 
 struct options {
-    uint64_t seed, steps;
+    uint64_t seed, steps, seeds;
     bool counts;
 };
 
@@ -54,6 +57,8 @@ static bool read_options (char **words, struct options *options)
             calls_position.trace = true;
         } else if (strcmp (word, "--stories") == 0) {
             calls_position.stories = true;
+        } else if (strcmp (word, "--portals") == 0) {
+            calls_position.portals = true;
         } else if (strcmp (word, "--counts") == 0) {
             options->counts = true;
         } else if (strcmp (word, "--seed") == 0) {
@@ -63,8 +68,7 @@ static bool read_options (char **words, struct options *options)
         } else if (strcmp (word, "--steps") == 0) {
             fine = read_number (*++words, &options->steps);
         } else if (strcmp (word, "--seeds") == 0) {
-            fine = read_number (*++words, &options->steps);
-            options->steps *= WORLD_STEPS;
+            fine = read_number (*++words, &options->seeds);
         } else if (strcmp (word, "--plant") == 0 && words[1] != NULL) {
             calls_position.plant = *++words;
         } else {
@@ -92,6 +96,12 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
 {
     calls_report_world (seed);
     calls_world_reset (world, seed);
+    if (calls_position.portals) {
+        world->reliable = true;
+        manor_story (world, steps);
+        calls_world_recount (world);
+        return;
+    }
     calls_populate (world);
     if (calls_position.stories) {
         tell_stories (world);
@@ -122,12 +132,14 @@ int main (int argc, char **argv)
     calls_position.program = argv[0];
     if (!read_options (argv + 1, &options))
         return 2;
+    const uint64_t world_steps = calls_position.portals ? PORTAL_WORLD_STEPS : WORLD_STEPS;
+    options.steps = options.seeds > 0 ? options.seeds * world_steps : options.steps;
     calls_report_init ();
     struct calls_world *world = calls_world_new ();
-    for (uint64_t done = 0, seed = options.seed; done < options.steps; done += WORLD_STEPS, seed++)
-        run_world (world, seed, options.steps - done < WORLD_STEPS ? options.steps - done : WORLD_STEPS);
+    for (uint64_t done = 0, seed = options.seed; done < options.steps; done += world_steps, seed++)
+        run_world (world, seed, options.steps - done < world_steps ? options.steps - done : world_steps);
     calls_world_destroy (&world);
-    if (!calls_position.stories) {
+    if (!calls_position.stories && !calls_position.portals) {
         calls_coverage_print (options.counts);
         laws_print ();
         printf ("%" PRIu64 " providers deleted\n", calls_position.deletions);

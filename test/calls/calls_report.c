@@ -106,7 +106,10 @@ static void print_failure (void)
     for (size_t i = recent_count > RECENT_MAX ? recent_count - RECENT_MAX : 0; i < recent_count; i++)
         print_call (&recent[i % RECENT_MAX]);
     fprintf (stderr, "again: %s --seed %" PRIu64 " --steps %" PRIu64 " --laws %" PRIu64 "%s%s%s --trace\n", at->program,
-        at->seed, at->step > 0 ? at->step : 1, at->laws, at->stories ? " --stories" : "",
+        at->seed, at->step > 0 ? at->step : 1, at->laws,
+        at->stories   ? " --stories"
+        : at->portals ? " --portals"
+                      : "",
         at->plant != NULL ? " --plant " : "", at->plant != NULL ? at->plant : "");
     fflush (stderr);
 }
