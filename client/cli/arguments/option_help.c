@@ -23,6 +23,7 @@ static const struct map_form {
     uint32_t parts; /* how many of the first fields are explained */
     bool whole;     /* the text describes the whole list */
 } map_forms[] = {
+    {&calendar_title_type, "TITLE:MEANING, such as \"Owner stay:block\"; may be repeated", 2, true},
     {&cancel_step_type, "\"14 days: 30%; 48 hours: 100%\" (up to four steps), non-refundable or free", 0, true},
     {&delivery_zone_type, "PREFIXES:FEE:MINIMUM in minor units, such as 101+102:250:1500", 0, false},
     {&extra_type, "see maitre catalog extra", 0, true},

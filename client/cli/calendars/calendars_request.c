@@ -31,6 +31,23 @@ const char *calendars_label (
     return out;
 }
 
+bool calendars_add_title (
+    const struct codec_field *field, json_t *request, const char *word, struct json_value_error *error)
+{
+    const char *colon = strrchr (word, ':');
+    json_t *choice = colon == NULL ? NULL
+                                   : json_pack ("{s:s%, s:s}", "title", word, (size_t) (colon - word), "meaning",
+                                         colon + 1 + strspn (colon + 1, " "));
+    if (choice == NULL) {
+        snprintf (error->text, sizeof error->text, "titles must be TITLE:MEANING, such as \"Owner stay:block\"");
+        return false;
+    }
+    if (json_object_get (request, field->name) == NULL)
+        json_object_set_new (request, field->name, json_array ());
+    json_array_append_new (json_object_get (request, field->name), choice);
+    return true;
+}
+
 static void set_id (json_t *request, const char *field, const struct id *id)
 {
     char digits[ID_TEXT_LEN + 1];

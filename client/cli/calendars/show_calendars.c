@@ -54,6 +54,32 @@ static void show_address (const struct calendar *calendar)
         (const char *) calendar->key.data);
 }
 
+static void show_meanings (const struct calendar *calendar)
+{
+    static const char *const titles[] = {"Title", "Events", "Taken for", "Chosen"};
+    static const char *const meanings[] = {[CALENDAR_MEANING_GUEST] = "guest: a stay, which is booked",
+        [CALENDAR_MEANING_TENTATIVE] = "tentative: closed on all portals",
+        [CALENDAR_MEANING_BLOCK] = "block: closed here only",
+        [CALENDAR_MEANING_TAKEN] = "taken: stays or closed dates",
+        [CALENDAR_MEANING_FREE] = "free: nothing is closed"};
+    struct grid grid = {.right[1] = true, .whole[2] = true, .whole[3] = true};
+    show_titles (&grid, titles, 4);
+    for (const struct calendar_title *row = calendar->titles; row < calendar->titles + calendar->titles_count; row++) {
+        grid_addf (&grid, "\"%.*s\"", (int) row->title.len, row->title.len > 0 ? (const char *) row->title.data : "");
+        grid_addf (&grid, "%llu", (unsigned long long) row->events);
+        grid_add (&grid, row->meaning < sizeof meanings / sizeof *meanings ? meanings[row->meaning] : NULL);
+        grid_add (&grid, row->chosen ? "yes" : "no");
+    }
+    putchar ('\n');
+    grid_print (&grid, stdout, text_columns (stdout));
+    grid_close (&grid);
+    if (calendar->unlisted_events > 0)
+        printf ("  events with other titles, which are taken for guests: %llu\n",
+            (unsigned long long) calendar->unlisted_events);
+    puts ("\nTo choose a meaning for the next fetches, or automatic to withdraw your choice:\n"
+          "maitre calendar update NAME --titles \"TITLE:MEANING\"");
+}
+
 static void show_list (struct directory *directory, const json_t *reply)
 {
     static const char *const titles[] = {
@@ -82,8 +108,11 @@ static void show_list (struct directory *directory, const json_t *reply)
               "member's staff calendar.");
     if (notes.unknown)
         puts ("\nA link whose maker is unknown works until it is replaced or removed.");
+    if (one != NULL && one->titles_count > 0)
+        show_meanings (one);
     if (one != NULL && one->has_key)
         show_address (one);
+    show_warning (json_object_get (reply, "calendar"));
     free (one);
 }
 
@@ -92,7 +121,8 @@ static void add_conflict (struct grid *grid, const struct calendar_conflict *con
     static const char *const problems[] = {[CALENDAR_CONFLICT_KIND_NOT_BOOKED] = "could not be booked",
         [CALENDAR_CONFLICT_KIND_NOT_MOVED] = "could not be moved there",
         [CALENDAR_CONFLICT_KIND_NOT_CANCELLED] = "left the portal, but is still booked here",
-        [CALENDAR_CONFLICT_KIND_CANCELLED_HERE] = "was cancelled or shortened only here"};
+        [CALENDAR_CONFLICT_KIND_CANCELLED_HERE] = "was cancelled or shortened only here",
+        [CALENDAR_CONFLICT_KIND_OVERLAPS] = "is booked, but overlaps another booking"};
     struct bytes room = conflict->has_unit ? conflict->unit : conflict->offer_name;
     char day[DATE_TEXT_SIZE];
     grid_addf (grid, "%.*s/%.*s", (int) conflict->portal.len, (const char *) conflict->portal.data, (int) room.len,

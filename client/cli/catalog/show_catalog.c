@@ -432,15 +432,13 @@ static bool show_one (struct directory *directory, const json_t *reply)
     return fine;
 }
 
-static void show_warning (const char *warning)
+static bool has_warning (const json_t *offer, const json_t *message)
 {
-    struct text_pieces pieces;
-    if (warning == NULL)
-        return;
-    fprintf (text_begin (&pieces), "warning: %s", warning);
-    char *line = text_end (&pieces);
-    text_print_line (stdout, line);
-    free (line);
+    const json_t *warnings = json_object_get (offer, "warnings");
+    for (size_t i = 0; i < json_array_size (warnings); i++)
+        if (json_equal (json_object_get (json_array_get (warnings, i), "message"), message))
+            return true;
+    return false;
 }
 
 /* After a write: what there is now. */
@@ -454,10 +452,10 @@ static bool show_put (struct directory *directory, const json_t *reply, const ch
         return false;
     json_t *now = json_value_from (&catalog_get_reply_type, memory);
     bool fine = show_one (directory, now);
+    if (fine && !has_warning (json_object_get (now, "offer"), json_object_get (reply, "warning")))
+        show_warning (reply);
     json_decref (now);
     free (memory);
-    if (fine)
-        show_warning (json_string_value (json_object_get (reply, "warning")));
     return fine;
 }
 

@@ -282,7 +282,10 @@ static bool set_field (const struct codec_type *type, json_t *request, const cha
     struct json_value_error error;
     json_t *before = json_deep_copy (request);
     json_object_del (before, "partial"); /* a default of cli_verb */
-    bool set = set_price (type, request, name, value, &error);
+    const struct codec_field *field = json_value_field (type, name);
+    bool set = field != NULL && field->type == &calendar_title_type
+                   ? calendars_add_title (field, request, value, &error)
+                   : set_price (type, request, name, value, &error);
     const char *overridden = find_overridden (before, request);
     if (!set)
         cli_complain (CLI_USAGE, "%s", error.text);

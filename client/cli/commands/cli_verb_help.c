@@ -54,6 +54,7 @@ static const struct {
 static const struct {
     const char *group, *verbs, *fields;
 } hidden[] = {
+    {"calendar", "get", "ask_first"},
     {"reserve", "check-in check-out undo reinstate", "waive_fee"},
     {"reserve", "reinstate", "item"},
     {"reserve", "move", "as_if_paid"},

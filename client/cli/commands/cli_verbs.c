@@ -235,7 +235,7 @@ const struct verb verbs[] = {
         "change a calendar; --key new revokes its export address", "maitre calendar update Airbnb/12 --key new"},
     {"calendar", "remove", METHOD_NUMBER_CALENDAR_REMOVE, "calendar", NULL, "remove a calendar; its bookings stay",
         "maitre calendar remove Airbnb/12"},
-    {"calendar", "get", METHOD_NUMBER_CALENDAR_GET, "calendar", NULL, "show a calendar and its export address",
+    {"calendar", "get", METHOD_NUMBER_CALENDAR_GET, "calendar", NULL, "show a calendar, its titles and export address",
         "maitre calendar get Airbnb/12"},
     {"calendar", "list", METHOD_NUMBER_CALENDAR_LIST, "", NULL, "list the calendars with their last fetch",
         "maitre calendar list --provider Seaview"},

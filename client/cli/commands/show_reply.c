@@ -37,7 +37,8 @@ static bool show_outcome (const json_t *reply)
     return true;
 }
 
-bool show_reply (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
+static bool show_result (
+    struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
 {
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
@@ -54,4 +55,13 @@ bool show_reply (struct directory *directory, const struct method *method, const
         return true;
     return cluster_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);
+}
+
+bool show_reply (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
+{
+    if (!show_result (directory, method, request, reply))
+        return false;
+    if (method->reply != &put_reply_type) /* show_catalog prints that one, unless the offer repeats it */
+        show_warning (reply);
+    return true;
 }

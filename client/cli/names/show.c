@@ -230,3 +230,15 @@ void show_table (struct grid *grid, const json_t *reply, const char *what)
         puts ("the list goes on: add --all");
     grid_close (grid);
 }
+
+void show_warning (const json_t *object)
+{
+    const char *warning = json_string_value (json_object_get (object, "warning"));
+    struct text_pieces pieces;
+    if (warning == NULL)
+        return;
+    fprintf (text_begin (&pieces), "warning: %s", warning);
+    char *line = text_end (&pieces);
+    text_print_line (stdout, line);
+    free (line);
+}

@@ -50,6 +50,9 @@ void show_money (struct grid *grid, uint64_t minor, struct bytes currency);
 /* Prints the table, or that there are no `what`, and where the list of the reply goes on; frees the cells. */
 void show_table (struct grid *grid, const json_t *reply, const char *what);
 
+/* Prints the `warning` of a reply or record, if it has one. */
+void show_warning (const json_t *object);
+
 /* Says why the last call of the client failed, and returns the exit code: with --json as cli_failed does. */
 int show_failure (
     struct directory *directory, const struct method *method, const json_t *request, const struct maitre_reply *reply);

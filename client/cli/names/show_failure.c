@@ -194,6 +194,8 @@ int show_failure (
                    ? "  use --bookings-keep instant\n"
                    : "  add --bookings-keep local_time or --bookings-keep instant\n",
             stderr);
+    if (strcmp (error.reason, "NOT_KEPT") == 0)
+        fputs ("  nothing was changed; to do it anyway, leave --ask-first out\n", stderr);
     maitre_id_format (&error.request_id, id);
     if (!write || maitre_id_is_zero (&error.request_id))
         return code;

@@ -116,6 +116,11 @@ test ("a portal's stays are booked, moved and freed, and a bad answer frees noth
     execFileSync (`${process.env.BIN}/maitre`, ["calendar", ...words, "--provider", room.provider], { encoding: "utf8" });
   assert.match (maitre ("conflicts"), /Portal\/Cottage +2 +29 Nov 2047 +2 Dec 2047 +could not be booked/);
   assert.match (maitre ("dismiss", "Portal/Cottage", "2"), /Portal\/Cottage .* 1 +0/);
+  answers.set ("/feed", response => response.end (feed (["c", "Reserved", "20471129", "20471202"], ["d", "Owner,family 2", "20480105", "20480107"])));
+  maitre ("update", "Portal", "--titles", "owner,family:tentative");
+  await fetched (calendar);
+  assert.match (maitre ("get", "Portal"), /"owner,family" +1 +tentative: .* yes\n +"Reserved" +1 +guest: .* no\n/);
+  assert.match (maitre ("update", "Portal", "--url", ""), /^warning: Portal has 1 stay or request without a booking/m);
   assert.match (maitre ("add", "Other", "--offer", "Cottage", "--url", stranger), /\/export\/[0-9a-f]{40}\.ics\n/);
   await until (() => /host is not\s+allowed/.test (maitre ("get", "Other")), "the refusal of a host");
   assert.equal (strangerCalls, 0);
