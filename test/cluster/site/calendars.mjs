@@ -5,8 +5,8 @@ import { account, api, checkPage, day, task, url, visit } from "./browser.mjs";
 
 let stays = [];
 const date = days => day (days).replaceAll ("-", "");
-const portal = await service ((_, response) => response.end (["BEGIN:VCALENDAR", ...stays.flatMap (([uid, from, to]) =>
-  ["BEGIN:VEVENT", `UID:${uid}`, "SUMMARY:Reserved", `DTSTART;VALUE=DATE:${date (from)}`, `DTEND;VALUE=DATE:${date (to)}`, "END:VEVENT"]),
+const portal = await service ((_, response) => response.end (["BEGIN:VCALENDAR", ...stays.flatMap (([uid, from, to, title = "Reserved"]) =>
+  ["BEGIN:VEVENT", `UID:${uid}`, `SUMMARY:${title}`, `DTSTART;VALUE=DATE:${date (from)}`, `DTEND;VALUE=DATE:${date (to)}`, "END:VEVENT"]),
 "END:VCALENDAR"].join ("\r\n")));
 await worker ("--calendars", portal);
 
@@ -69,9 +69,25 @@ task ("O5: an owner connects a portal and sees its last fetch, and the desk sees
   await page.getByText ("Up to date").waitFor ();
   assert.equal (await booked (), 1);
 
+  stays = [["c", 20, 22, "<b>Option</b> - Bo"], ["d", 30, 32, "Not available"]];
+  await button (page, /Fetch now/).click ();
+  await button (page, /^Event titles/).click ();
+  const option = page.getByLabel ("<b>Option</b> (1 event)");
+  assert.equal (await option.locator (":checked").innerText (), "Automatic: A guest's stay");
+  await option.selectOption ("A tentative stay");
+  await checkPage (page, "calendars-titles");
+  stays = [["e", 40, 42, "<b>Option</b> - Cy"], ["f", 50, 52, "<b>Option</b> - Di"]];
+  await button (page, "Save").click ();
+  await button (page, /^Event titles/).click ();
+  assert.equal (await page.getByLabel ("<b>Option</b> (2 events)").inputValue (), "tentative");
+  assert.equal (await booked (), 1);
+  await button (page, "Close").click ();
+
   await button (page, /Links and settings/).click ();
   await button (page, "Disconnect").click ();
   await button (page.getByRole ("dialog", { name: /^Disconnect/ }), "Disconnect").click ();
+  await page.getByText (/Airbnb has 2 stays or requests without a booking.*book them first\.$/).waitFor ();
+  await button (page, "Put them on sale").click ();
   await page.getByText ("No portal is connected yet").waitFor ();
   assert.equal ((await fetch (link)).status, 404);
 });

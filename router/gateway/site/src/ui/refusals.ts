@@ -24,7 +24,7 @@ function soldOut(problem: Problem): string {
   return date ? t("Sold out on {date}.", { date }) : t("Sold out.");
 }
 
-const wordings: Partial<Record<string, (problem: Problem) => string>> = {
+const wordings: Partial<Record<string, (problem: Problem) => string | undefined>> = {
   OFFLINE: () => t("The server cannot be reached. Check your connection and try again."),
   OUTCOME_UNKNOWN: () =>
     t("There was no answer, so this may or may not have been done. Press again: it will not be done twice."),
@@ -96,6 +96,12 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   NOT_IN_GROUP: () => t("This is for members only. It needs an account whose membership covers that day."),
   NO_SESSION: () => t("There is no session at that time."),
   HOLD_LIMIT: () => t("You are holding too much at once. Confirm or give up another booking first."),
+  TOO_MANY: problem =>
+    problem.field === "items.quantity"
+      ? t(
+          "There are not that many, even when nothing is booked, so the waiting list cannot help. Choose fewer, or choose something else.",
+        )
+      : undefined,
   WAITING_FULL: () => t("The waiting list is full."),
   CURRENCY_MIXED: () => t("These are sold in different currencies. Book them separately."),
   SEVERAL_PROVIDERS: () => t("These cannot be booked together. Book them separately."),
@@ -112,6 +118,10 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   GUEST_LIMIT: () => t("You need an account for this. Please log in or register."),
 };
 
+/** A message of the server begins in lower case, and has no full stop. */
+export const asSentence = (text: string) =>
+  text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? "" : ".");
+
 export function explain(error: unknown): string {
   if (error instanceof InputError) return error.message;
   if (!(error instanceof Refusal)) {
@@ -120,9 +130,7 @@ export function explain(error: unknown): string {
   }
   const { problem } = error;
   const text = wordings[problem.reason ?? ""]?.(problem) ?? staffWording(problem.reason);
-  const sentence =
-    text ??
-    problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
+  const sentence = text ?? asSentence(problem.detail);
   const { offer_name, bookings } = problem;
   return sentences(
     offer_name && (text || isStaffPage()) ? `${offer_name}: ${sentence}` : sentence,

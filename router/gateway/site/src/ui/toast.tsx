@@ -1,7 +1,7 @@
 // Short notices about what has just happened.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { t } from "@/lib/i18n";
-import { explain } from "./refusals";
+import { sentences, t } from "@/lib/i18n";
+import { asSentence, explain } from "./refusals";
 
 interface Toast {
   text: string;
@@ -13,6 +13,12 @@ interface Toast {
 let show: (toast: Toast | undefined) => void = () => {};
 
 export const toast = (text: string, options: Omit<Toast, "text"> = {}) => show({ text, ...options });
+
+/** Says what was done, if anything needs saying. With a `warning` from the server's reply, it stays in sight. */
+export function toastReply({ warning }: { warning?: string }, done = "", options: Pick<Toast, "undo"> = {}) {
+  const text = warning ? sentences(done && asSentence(done), t("Warning: {warning}.", { warning })) : done;
+  if (text) toast(text, { ...options, danger: warning !== undefined });
+}
 
 export function ToastHost() {
   const [current, setCurrent] = useState<Toast | undefined>(undefined);

@@ -10,7 +10,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
-import { toast } from "@/ui/toast";
+import { toast, toastReply } from "@/ui/toast";
 import { isAwaited, readBooking, unitWord, type Booking } from "../shared/bookings";
 import { approve, ApproveChange, Decline, OfferPrice, Release } from "./answer";
 import { Cancel, ExtendHold, NoShow } from "./endings";
@@ -104,7 +104,7 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
       return;
     const { whole } = booking;
     try {
-      await write("post", "/v1/reservations/{id}/reinstate", { id: whole ?? id }, whole ? {} : { version });
+      toastReply(await write("post", "/v1/reservations/{id}/reinstate", { id: whole ?? id }, whole ? {} : { version }));
     } catch (error) {
       if (!isRefusal(error, "NO_RESERVATION", "NOT_YOURS")) throw error;
       throw new InputError(t("Other businesses are in this booking, so you cannot reinstate it. Make a new booking."));

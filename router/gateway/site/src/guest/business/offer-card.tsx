@@ -81,6 +81,18 @@ export function Rate(props: { name: string; description?: string; offer?: Offer;
   );
 }
 
+/** Nobody can wait for more than the offer has. Other obstacles, such as a missing login, are left to the checkout. */
+function WaitButton({ item, onClick }: { item: Item; onClick: () => void }) {
+  const isSeveral = (item.quantity ?? 1) > 1;
+  const { data: refusal, loading } = useQuery(
+    async () => (isSeveral ? (await answerOf(quoteItems([item], { mode: "waitlist" }))).refusal : undefined),
+    [item],
+  );
+  if (isSeveral && loading) return null;
+  if (isRefusal(refusal, "TOO_MANY")) return <p>{explain(refusal)}</p>;
+  return <button onClick={onClick}>{t("Join the waiting list")}</button>;
+}
+
 /** The price of an item that no search has priced, or why it cannot be booked. */
 export function QuotedRate({ offer, item, name, basket }: { offer: Offer; item: Item; name: string; basket: Basket }) {
   const provider = useProvider();
@@ -104,9 +116,7 @@ export function QuotedRate({ offer, item, name, basket }: { offer: Offer; item: 
             </p>
             {isRefusal(refusal, "SOLD_OUT") && !basket.isFull && (
               <div class="row">
-                {!offer.policy?.approval && (
-                  <button onClick={() => checkOut("?wait=true")}>{t("Join the waiting list")}</button>
-                )}
+                {!offer.policy?.approval && <WaitButton item={item} onClick={() => checkOut("?wait=true")} />}
                 {/^\d{4}-/.test(item.from ?? "") && (
                   <button class="quiet" onClick={() => checkOut("?find=true")}>
                     {t("Find the first free day")}

@@ -3,6 +3,7 @@ import { isRefusal } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { t } from "@/lib/i18n";
 import { ErrorMessage, useAction } from "@/ui/action";
+import { explain } from "@/ui/refusals";
 import type { Item } from "../shared/items";
 import { answerOf, quoteItems, type Quote } from "../shared/quote";
 import { AccountLinks, Summary } from "./summary";
@@ -24,6 +25,7 @@ export function WaitOffer({ items, guestKey, onJoin }: Props) {
         <AccountLinks />
       </>
     );
+  if (isRefusal(refusal, "TOO_MANY")) return <p>{explain(refusal)}</p>;
   if (!quote) return answer.data ? <p class="muted">{t("You cannot join a waiting list for this.")}</p> : null;
   return (
     <>

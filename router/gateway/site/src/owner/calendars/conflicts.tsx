@@ -23,6 +23,7 @@ const wording = (): Record<Conflict["kind"], [title: string, advice: string]> =>
     t("Cancelled or shortened only here"),
     t("Its nights stay closed. Change it on the portal, or dismiss this to reinstate it or to sell them."),
   ],
+  overlaps: [t("Booked twice"), t("It is booked, but its times overlap another booking. Move or cancel one of them.")],
 });
 
 const existsAdvice = () =>

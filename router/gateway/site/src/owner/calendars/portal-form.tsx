@@ -7,6 +7,7 @@ import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { askFirst } from "../parts/ask-first";
 import { type Calendar, ExportAddress, newKey } from "./address";
 
 interface Draft {
@@ -102,6 +103,12 @@ export function ConnectDialog({ offers, onClose, onConnected }: ConnectProps) {
   );
 }
 
+const unbookedQuestion = () => ({
+  title: t("Put these guests' nights on sale again?"),
+  risk: t("The portal has guests or requests without a booking here. Their nights would no longer be kept for them."),
+  button: t("Put them on sale"),
+});
+
 interface EditProps {
   calendar: Calendar;
   offer: Offer | undefined;
@@ -113,15 +120,18 @@ export function PortalDialog({ calendar, offer, title, onClose }: EditProps) {
   const { id } = calendar;
   const { draft, bind } = useDraft(draftOf(calendar));
   async function save() {
-    await write("patch", "/v1/calendars/{id}", { id }, settingsOf(draft));
+    const settings = settingsOf(draft);
+    const send = (ask_first?: true) => write("patch", "/v1/calendars/{id}", { id }, { ...settings, ask_first });
+    const stopsImport = calendar.url && !settings.url;
+    if (!(await (stopsImport ? askFirst(send, unbookedQuestion()) : send()))) return false;
     onClose();
   }
   async function disconnect() {
     const text = t("Its bookings stay, but no longer follow the portal, and the portal no longer learns of yours.");
     if (!(await confirm({ title: t("Disconnect {title}?", { title }), text, button: t("Disconnect"), danger: true })))
       return;
-    await write("delete", "/v1/calendars/{id}", { id });
-    onClose();
+    const send = (ask_first?: true) => write("delete", "/v1/calendars/{id}", { id, ask_first });
+    if (await askFirst(send, unbookedQuestion())) onClose();
   }
   return (
     <Dialog title={title} onClose={onClose}>

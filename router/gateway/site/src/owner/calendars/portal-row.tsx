@@ -32,7 +32,14 @@ function Status({ calendar }: { calendar: Calendar }) {
   );
 }
 
-export function PortalRow({ calendar, title, onOpen }: { calendar: Calendar; title: string; onOpen: () => void }) {
+interface Props {
+  calendar: Calendar;
+  title: string;
+  onOpen: () => void;
+  onOpenTitles: () => void;
+}
+
+export function PortalRow({ calendar, title, onOpen, onOpenTitles }: Props) {
   const { id, url, empty, stays, key, maker } = calendar;
   const stopped = useLinkStopped(id, maker !== undefined);
   const fetchNow = (accept_empty = false) => write("post", "/v1/calendars/{id}/fetch", { id }, { accept_empty });
@@ -58,6 +65,11 @@ export function PortalRow({ calendar, title, onOpen }: { calendar: Calendar; tit
             <ActionButton label={t("Fetch now: {title}", { title })} onClick={() => fetchNow()}>
               {t("Fetch now")}
             </ActionButton>
+          )}
+          {url && calendar.titles && (
+            <button type="button" aria-label={t("Event titles: {title}", { title })} onClick={onOpenTitles}>
+              {t("Event titles")}
+            </button>
           )}
           <button type="button" aria-label={t("Links and settings: {title}", { title })} onClick={onOpen}>
             {t("Links and settings")}

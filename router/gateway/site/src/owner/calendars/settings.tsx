@@ -13,10 +13,12 @@ import { ConflictList } from "./conflicts";
 import { ConnectDialog, PortalDialog } from "./portal-form";
 import { PortalRow } from "./portal-row";
 import { Subscriptions } from "./subscriptions";
+import { TitlesDialog } from "./titles";
 import { useCalendars } from "./use-calendars";
 
 function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[] }) {
   const [opened, setOpened] = useState<string | undefined>(undefined); // a calendar's id, or "new"
+  const [titlesOf, setTitlesOf] = useState<string | undefined>(undefined); // a calendar's id
   const close = () => setOpened(undefined);
   const nightly = offers.filter(({ bucket_kind }) => bucket_kind === "night");
   const portals = calendars.filter(({ offer }) => offer);
@@ -24,6 +26,7 @@ function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[]
   const titleOf = (calendar: Calendar) =>
     `${calendar.name}, ${offerOf(calendar)?.name ?? t("archived room type")} ${calendar.unit ?? ""}`.trim();
   const edited = portals.find(({ id }) => id === opened);
+  const titled = portals.find(({ id }) => id === titlesOf);
   return (
     <section class="stack">
       <div class="row between">
@@ -62,6 +65,7 @@ function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[]
                 calendar={portal}
                 title={titleOf(portal)}
                 onOpen={() => setOpened(portal.id)}
+                onOpenTitles={() => setTitlesOf(portal.id)}
               />
             ))}
           </tbody>
@@ -69,6 +73,7 @@ function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[]
       )}
       {opened === "new" && <ConnectDialog offers={nightly} onClose={close} onConnected={({ id }) => setOpened(id)} />}
       {edited && <PortalDialog calendar={edited} offer={offerOf(edited)} title={titleOf(edited)} onClose={close} />}
+      {titled && <TitlesDialog calendar={titled} title={titleOf(titled)} onClose={() => setTitlesOf(undefined)} />}
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { Checkbox, MoneyField, NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
+import { createOffer } from "../parts/ask-first";
 import { VatField } from "../parts/fields";
 import { saveOffer } from "../parts/patch";
 import { offerNoun, periodNoun, unitNoun } from "../parts/words";
@@ -130,8 +131,9 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     const range = longRange(draft.period === "night", provider.zone);
     const rest = { provider: provider.id, capacity, sale_days: isTable ? 180 : 730, state: "paused" } as const;
     if (created.current) await saveOffer(created.current, values);
-    created.current ??= (await write("post", "/v1/offers", {}, { ...values, ...timing, ...range, ...rest })).id;
+    created.current ??= (await createOffer({ ...values, ...timing, ...range, ...rest }))?.id;
     const id = created.current;
+    if (!id) return false;
     if (names.length > 0)
       await write("post", "/v1/offers/{offer}/units", { offer: id }, { units: names.map(name => ({ name })) });
     if (sellsOneThing(provider)) await shareCalendar(provider, id, name, sharing);

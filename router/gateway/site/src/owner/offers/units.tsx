@@ -12,6 +12,7 @@ import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { removeUnit } from "../parts/ask-first";
 import { counted, type Noun } from "../parts/nouns";
 import { FormSection, Section } from "../parts/section";
 import { hasDates, unitNoun } from "../parts/words";
@@ -39,8 +40,7 @@ function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: Noun; onClose: 
       }))
     )
       return;
-    await write("delete", "/v1/providers/{provider}/units/{unit}", params);
-    onClose();
+    if (await removeUnit(params)) onClose();
   };
   const removeButton = (
     <ActionButton class="danger" onClick={remove}>

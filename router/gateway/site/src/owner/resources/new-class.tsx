@@ -1,5 +1,4 @@
 // A class: places at fixed weekly times, for which a court or a hall is kept free.
-import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
@@ -9,6 +8,7 @@ import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/
 import { InputError } from "@/ui/refusals";
 import { longRange } from "../offers/offers";
 import { feeFromStart, FeeFromStartField } from "../offers/usual-terms";
+import { createOffer } from "../parts/ask-first";
 import { VatField } from "../parts/fields";
 import { periodNoun } from "../parts/words";
 import { ResourcesField, SessionsField, usualSession } from "./fields";
@@ -60,10 +60,9 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
       );
     const terms = lateFee ? { cancellation: feeFromStart } : undefined;
     const sale = { terms, capacity, price_minor, sale_days: 730, policy: { guests: true }, ...longRange(false, zone) };
-    onAdded(
-      (await write("post", "/v1/offers", {}, { provider, ...values, ...timing, ...sale, use: { resources, sessions } }))
-        .id,
-    );
+    const added = await createOffer({ provider, ...values, ...timing, ...sale, use: { resources, sessions } });
+    if (!added) return false;
+    onAdded(added.id);
   };
   return (
     <Form onSubmit={add} submit={t("Add class")}>

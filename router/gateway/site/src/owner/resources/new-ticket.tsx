@@ -1,10 +1,10 @@
 // Another price for the places of a class: an offer that has the class as its quota.
-import { write } from "@/api/client";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
+import { createOffer } from "../parts/ask-first";
 import { pick } from "../parts/patch";
 import { Section } from "../parts/section";
 import { periodNoun } from "../parts/words";
@@ -29,12 +29,8 @@ export function NewTicket({ offer }: { offer: Offer }) {
       "policy",
       "group_rules",
     );
-    await write(
-      "post",
-      "/v1/offers",
-      {},
-      { ...same, provider, kind, currency, from, to, name, price_minor, capacity, quota },
-    );
+    const ticket = { ...same, provider, kind, currency, from, to, name, price_minor, capacity, quota };
+    if (!(await createOffer(ticket))) return false;
     change({ name: "", price_minor: undefined });
     toast(t("{name} is now among your offers.", { name }));
   };

@@ -7,7 +7,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
-import { toast } from "@/ui/toast";
+import { toastReply } from "@/ui/toast";
 import { stageLooks, type Party } from "./service";
 
 const LATE_MS = 15 * 60_000;
@@ -18,7 +18,7 @@ export async function attend(party: Party, step: "check-in" | "check-out" | "no-
   const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version });
   const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: after.version });
   const tables = step === "check-in" && after.assignments?.at(-1)?.units.join(" + ");
-  toast(`${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
+  toastReply(after, `${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
 }
 
 async function seat(party: Party) {

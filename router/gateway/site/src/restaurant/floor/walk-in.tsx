@@ -7,7 +7,7 @@ import { t } from "@/lib/i18n";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
-import { toast } from "@/ui/toast";
+import { toastReply } from "@/ui/toast";
 import { freeUntil, seatsOf, type Service } from "./service";
 import { TablePicker } from "./table-picker";
 
@@ -51,7 +51,7 @@ export function WalkInDialog({
   const seat = (people: number, { tables, minutes }: Draft = draft) =>
     void run(async () => {
       setTried(people);
-      const { assignments } = await write(
+      const seated = await write(
         "post",
         "/v1/reservations/walk-in",
         {},
@@ -63,8 +63,9 @@ export function WalkInDialog({
           contact: { name: draft.name?.trim() || t("Walk-in") },
         },
       );
-      const units = assignments?.[0]?.units.join(" + ");
-      toast(
+      const units = seated.assignments?.[0]?.units.join(" + ");
+      toastReply(
+        seated,
         units ? t("Seated {people} at table {tables}", { people, tables: units }) : t("Seated {people}", { people }),
       );
       onClose();

@@ -5,6 +5,7 @@ import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, timeAt, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { createOffer, removeUnit } from "@/owner/parts/ask-first";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -38,19 +39,22 @@ export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: (
     } = types[0] ?? {};
     const slots = { bucket_kind: "slot", slot_minutes, start_minute, from, to, capacity: 0 } as const;
     const sale = { price_minor: 0, currency: currency.code, policy, terms, party_price };
-    const { id } = await write(
-      "post",
-      "/v1/offers",
-      {},
-      { provider, kind: "table", name: t("Table for {people}", { people }), people, ...slots, ...sale },
-    );
-    made.current.set(people, id);
-    return id;
+    const type = await createOffer({
+      provider,
+      kind: "table",
+      name: t("Table for {people}", { people }),
+      people,
+      ...slots,
+      ...sale,
+    });
+    if (type) made.current.set(people, type.id);
+    return type?.id;
   };
   const add = async () => {
     const units = parseTableNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
     if (units.length === 0) throw new InputError(t("Enter the numbers or names of the tables."));
     const offer = types.find(type => type.people === people)?.id ?? made.current.get(people) ?? (await addType());
+    if (!offer) return false;
     const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer }, { units });
     if (unassigned > 0)
       toast(t("Bookings without a table: {unassigned}. Add more tables of this size.", { unassigned }), {
@@ -167,8 +171,7 @@ export function UnitDialog({ unit, onClose }: { unit: Schemas["Unit"]; onClose: 
       }))
     )
       return;
-    await write("delete", "/v1/providers/{provider}/units/{unit}", address);
-    onClose();
+    if (await removeUnit(address)) onClose();
   };
   const removeButton = (
     <ActionButton class="danger" onClick={remove}>
