@@ -159,9 +159,11 @@ struct execution {
 
 static enum status run_execution (struct execution *run, enum shard_stage stage, void (*function) (void *argument))
 {
+    const size_t size = run->self->scratch->size;
     arena_reset (run->self->scratch);
     if (shard_guard_try (run->self, stage, function, run))
         return run->status;
+    run->self->scratch->size = size; /* a command keeps notes at the arena's end, and gives that back only if it ends */
     return meter_is_cause (&run->self->cause) ? STATUS_CANCELLED : STATUS_INTERNAL;
 }
 
