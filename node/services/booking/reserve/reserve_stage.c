@@ -119,17 +119,23 @@ bool reserve_is_ahead (struct service_call *call, const struct reservation *book
     return reserve_parts_ahead (call, booked);
 }
 
+/* The refusal names the earliest stage that stands in the way, whatever the order of the items and their shards. */
 bool reserve_may_cancel (struct service_call *call, const struct reservation *booked)
 {
+    uint64_t earliest = UINT64_MAX;
     for (size_t i = 0; i < booked->items_count; i++) {
         enum reserve_stage stage = reserve_item_stage (booked, i);
-        if (stage == RESERVE_STAGE_CONFIRMED ||
-            (stage == RESERVE_STAGE_NO_SHOW && reserve_has_right (call, &booked->items[i], 1, RIGHT_BOOKINGS)))
-            continue;
-        reserve_refuse_stage (call, booked, stage);
-        return false;
+        if (stage != RESERVE_STAGE_CONFIRMED && stage < earliest &&
+            (stage != RESERVE_STAGE_NO_SHOW || !reserve_has_right (call, &booked->items[i], 1, RIGHT_BOOKINGS)))
+            earliest = stage;
     }
-    return reserve_parts_ahead (call, booked);
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++)
+        for (size_t k = 0; k < booked->parts[i].stages_count; k++)
+            if (booked->parts[i].stages[k] != RESERVE_STAGE_CONFIRMED && booked->parts[i].stages[k] < earliest)
+                earliest = booked->parts[i].stages[k];
+    if (earliest != UINT64_MAX)
+        reserve_refuse_stage (call, booked, (enum reserve_stage) earliest);
+    return earliest == UINT64_MAX;
 }
 
 bool reserve_has_version (
