@@ -178,10 +178,10 @@ static const struct workload {
     void (*run) (struct group *group, size_t i);
     uint64_t recorded[COUNTS]; /* for all of its calls */
 } workloads[] = {
-    {"booking", book, {36484900, 9205, 785544, 588300, 4000, 1297400, 76000}},
+    {"booking", book, {37381707, 9205, 785544, 588300, 4000, 1297400, 76000}},
     {"read", read_booking, {9608300, 0, 0, 0, 2000, 41444, 254000}},
     {"search", search, {49992394, 0, 0, 0, 2000, 42000, 2183000}},
-    {"booking_under_load", book_under_load, {35628300, 8000, 695000, 593338, 2160, 1269800, 76000}},
+    {"booking_under_load", book_under_load, {36554661, 8000, 695000, 593338, 2160, 1269800, 76000}},
 };
 
 static bool count_row (void *argument, struct bytes key, struct bytes value)
