@@ -214,6 +214,21 @@ static void test_claims__a_clash_of_hours_is_one_conflict (void **state)
     assert_int_equal (listed_conflicts (true), 0);
 }
 
+static void test_claims__a_clash_in_a_named_hall_is_listed_by_its_name (void **state)
+{
+    (void) state;
+    const struct id hourly = venue (OFFER_KIND_HALL, 60, 1);
+    struct conflicts_reply reply;
+    assert_ok (add_units (&hourly, "H"));
+    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
+    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22));
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
+    world_reply (w, &conflicts_reply_type, &reply);
+    assert_int_equal (reply.conflicts_count, 1);
+    assert_true (bytes_equal (reply.conflicts->name, BYTES_LITERAL ("H")));
+}
+
 static void test_claims__the_far_end_of_a_feed_is_no_guest (void **state)
 {
     (void) state;
@@ -272,6 +287,124 @@ static void test_claims__disconnecting_warns_of_guests_without_a_booking (void *
     assert_string_equal (free_nights (&rooms), "1111111111");
 }
 
+static void test_claims__disconnecting_warns_of_closed_dates (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    (void) IMPORT (&listing, event ("x", BLOCKED, 1, 3));
+    assert_refused (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin,
+                        &(struct calendar_request){.calendar = listing, .has_ask_first = true, .ask_first = true}),
+        REFUSED, "NOT_KEPT");
+}
+
+static void test_claims__a_capacity_is_not_lowered_below_them (void **state)
+{
+    (void) state;
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, 2), listing = connect_portal (&rooms, NULL);
+    struct adjust_capacity_request adjust = {.offer = rooms, .capacity = 1, .has_first = true, .first = today + 1};
+    (void) book (&alice, &rooms, today + 1, 1);
+    (void) IMPORT (&listing, tentative (event ("x", BOOKED, 1, 3)));
+    assert_refused (PATCH (rooms, .has_capacity = true, .capacity = 1), REFUSED, "BELOW_COMMITTED");
+    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin, &adjust), REFUSED, "BELOW_COMMITTED");
+    adjust.first++;
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin, &adjust));
+}
+
+static void test_claims__a_last_event_that_does_not_grow_is_a_guest (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_UPDATE, &admin,
+        &(struct calendar_update_request){.calendar = listing, .has_ignore_blocks = true, .ignore_blocks = true}));
+    for (int day = 0; day < 3; day++, w->now_ms += DAY_MS) {
+        assert_changes (IMPORT (&listing, event ("x", CLOSED, 400, 403)), day == 2, 0, 0, 0);
+        SOLD_OUT (rooms, today + 401);
+    }
+}
+
+static void dismiss (const struct id *listing)
+{
+    const uint64_t number = only_conflict ().number;
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_DISMISS, &desk,
+        &(struct calendar_dismiss_request){.calendar = *listing, .number = number}));
+}
+
+static void test_claims__a_dismissal_covers_no_other_guest_or_time (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    (void) IMPORT (&listing, event ("ann", BOOKED, 1, 3));
+    const struct id ann = booking_from (1);
+    assert_ok (world_resolve (w, CANCEL, &desk, &ann));
+    dismiss (&listing);
+    assert_changes (IMPORT (&listing, event ("ann", BOOKED, 1, 3)), 0, 0, 0, 0);
+    assert_changes (IMPORT (&listing, event ("bob", BOOKED, 1, 3)), 1, 0, 0, 0);
+
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), of_hall = connect_portal (&hall, NULL);
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 11), 1);
+    (void) IMPORT (&of_hall, party_at (BOOKED, TUESDAY, 11, 13));
+    dismiss (&of_hall);
+    (void) IMPORT (&of_hall, party_at (BOOKED, TUESDAY, 19, 22));
+    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
+}
+
+static void test_claims__the_guest_after_an_early_departure_is_booked (void **state)
+{
+    for (int is_named = 0; is_named < 2; is_named++) {
+        const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+        (void) IMPORT (&listing, event ("ann", is_named ? BOOKED : CLOSED, 0, 6));
+        const struct id ann = booking_from (0);
+        assert_ok (attend (CHECK_IN, &desk, &ann));
+        w->now_ms += 2 * DAY_MS;
+        assert_ok (attend (CHECK_OUT, &desk, &ann));
+        assert_changes (IMPORT (&listing, event ("bob", is_named ? BOOKED : CLOSED, 3, 6)), 1, 0, 0, 0);
+        SOLD_OUT (rooms, today + 4);
+        assert_int_equal (teardown (state) + setup (state), 0);
+    }
+}
+
+static void test_claims__another_portal_takes_over_no_booking (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), first = connect_portal (&rooms, NULL);
+    (void) IMPORT (&first, event ("ann@one.test", BOOKED, 1, 3));
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){first}));
+    const struct id second = connect_portal (&rooms, NULL);
+    assert_changes (IMPORT (&second, event ("bob@two.test", BOOKED, 1, 3)), 0, 0, 0, 1);
+    assert_changes (import (&second, NULL, 0), 0, 0, 0, 0);
+    SOLD_OUT (rooms, today + 1);
+}
+
+static void test_claims__a_reinstated_event_takes_its_hours_again (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 16, 21));
+    const struct id party = booking_from ((int) (TUESDAY - today));
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){listing}));
+    assert_ok (world_resolve (w, CANCEL, &desk, &party));
+    assert_int_equal (world_bucket (w, &hourly, hour_at (TUESDAY, 20)).free, 1);
+    assert_ok (attend (REINSTATE, &desk, &party));
+    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
+}
+
+static void test_claims__a_guest_who_is_first_seen_after_midnight_has_the_night (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), listing = connect_portal (&rooms, NULL);
+    const struct id hall = day_hall (10, 18);
+    assert_ok (add_units (&hall, "U"));
+    const struct id of_hall = connect_portal (&hall, "U");
+    const struct reserve_item last_night = world_item (&rooms, TUESDAY, 1, 1);
+    struct portal_event party = tentative (party_at (BOOKED, TUESDAY, 20, 2));
+    party.departure++;
+    w->now_ms = second_at (TUESDAY + 1, 0.25) * 1000;
+    (void) IMPORT (&listing, event ("late", BOOKED, (int) (TUESDAY - today), (int) (TUESDAY + 1 - today)));
+    assert_refused (world_reserve (w, &desk, RESERVE_MODE_BOOK, &last_night, 1, NULL), REFUSED, "SOLD_OUT");
+    (void) IMPORT (&of_hall, party);
+    (void) read_plan (TUESDAY, 3); /* a claim on hours alone is no block of a night */
+}
+
 static int setup_version_5 (void **state)
 {
     (void) state;
@@ -328,9 +461,18 @@ int main (void)
         TEST (test_claims__a_morning_event_takes_the_hire_that_it_overlaps),
         TEST (test_claims__an_unbooked_event_keeps_its_hours_after_midnight),
         TEST (test_claims__a_clash_of_hours_is_one_conflict),
+        TEST (test_claims__a_clash_in_a_named_hall_is_listed_by_its_name),
         TEST (test_claims__the_far_end_of_a_feed_is_no_guest),
         TEST (test_claims__the_owner_sees_and_chooses_what_a_title_means),
         TEST (test_claims__disconnecting_warns_of_guests_without_a_booking),
+        TEST (test_claims__disconnecting_warns_of_closed_dates),
+        TEST (test_claims__a_capacity_is_not_lowered_below_them),
+        TEST (test_claims__a_last_event_that_does_not_grow_is_a_guest),
+        TEST (test_claims__a_dismissal_covers_no_other_guest_or_time),
+        TEST (test_claims__the_guest_after_an_early_departure_is_booked),
+        TEST (test_claims__another_portal_takes_over_no_booking),
+        TEST (test_claims__a_reinstated_event_takes_its_hours_again),
+        TEST (test_claims__a_guest_who_is_first_seen_after_midnight_has_the_night),
         cmocka_unit_test_setup_teardown (test_claims__the_upgrade_frees_nothing, setup_version_5, teardown),
         cmocka_unit_test_setup_teardown (
             test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest, setup_version_5, teardown),

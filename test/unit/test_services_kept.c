@@ -126,6 +126,10 @@ static void test_kept__a_request_is_answered_before_its_event_ends (void **state
     go_to (TUESDAY, 9);
     const struct id asked = world_take (w, &alice, RESERVE_MODE_REQUEST, &hall, hour_at (TUESDAY, 14), 1);
     assert_int_equal (world_reservation (w, &asked).hold_expires_ms, second_at (TUESDAY, 15) * 1000);
+    w->now_ms = second_at (TUESDAY, 12) * 1000 - 1000;
+    const struct id held = world_take (w, &desk, RESERVE_MODE_HOLD, &courts, half_at (TUESDAY, 14), 1);
+    assert_ok (move (&desk, &held, &courts, half_at (TUESDAY, 11.5), 1));
+    assert_int_equal (world_reservation (w, &held).hold_expires_ms, second_at (TUESDAY, 12) * 1000);
 }
 
 static void test_kept__a_customer_cannot_book_hours_that_are_mostly_over (void **state)
@@ -226,6 +230,17 @@ static void test_kept__a_party_that_comes_after_its_time_does_not_join_the_next 
     assert_true (warns (attend (CHECK_IN, &desk, &late)));
 }
 
+static void test_kept__a_refused_cancellation_names_the_guest_who_is_still_there (void **state)
+{
+    (void) state;
+    const struct reserve_item items[] = {world_item (&evening, today, 1, 1), world_item (&room, today, 1, 1)};
+    const struct id both = book_items (&alice, items, 2);
+    assert_ok (attend (CHECK_IN, &drummer, &both));
+    assert_ok (attend (CHECK_OUT, &drummer, &both));
+    assert_ok (attend (CHECK_IN, &desk, &both));
+    assert_refused (world_resolve (w, CANCEL, &alice, &both), REFUSED, "CHECKED_IN");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -241,6 +256,7 @@ int main (void)
         TEST (test_kept__a_guest_after_midnight_gets_an_empty_room),
         TEST (test_kept__a_check_in_to_an_occupied_flat_warns),
         TEST (test_kept__a_walk_in_gets_an_empty_table),
+        TEST (test_kept__a_refused_cancellation_names_the_guest_who_is_still_there),
         TEST (test_kept__a_party_that_comes_after_its_time_does_not_join_the_next),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

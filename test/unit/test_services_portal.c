@@ -153,7 +153,7 @@ static void test_portal__leaves_a_dismissed_stay_alone_until_it_changes (void **
     assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 3)), 1, 0, 0, 0);
     struct id id = booking_from (1);
     assert_int_equal (world_resolve (w, CANCEL, &desk, &id), STATUS_OK);
-    assert_changes (IMPORT (&portal, event ("a", BOOKED, 1, 3)), 0, 0, 0, 1);
+    assert_changes (IMPORT (&portal, event ("a2", BOOKED, 1, 3)), 0, 0, 0, 1); /* each fetch has new UIDs */
     assert_int_equal (only_conflict ().kind, CALENDAR_CONFLICT_KIND_CANCELLED_HERE);
     struct calendar_dismiss_request dismiss = {.calendar = portal, .number = only_conflict ().number};
     assert_refused (

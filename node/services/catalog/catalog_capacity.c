@@ -2,6 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/catalog/catalog_use.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
 bool catalog_check_units (struct service_call *call, const struct offer *offer, uint64_t capacity)
@@ -23,7 +24,8 @@ static bool adjust_default (struct service_call *call, struct offer *offer, uint
     offer->capacity = capacity;
     offer_head_make (offer, &head);
     maitre_assert (head.capacity == capacity);
-    if (!shrinks || counter_fits_head (call, &head, &shortage))
+    if (!shrinks || (counter_fits_head (call, &head, &shortage) &&
+                        load_capacity_fits (call, &head, (struct range){0}, 0, &shortage)))
         return true;
     catalog_refuse_committed (call, &shortage);
     return false;
@@ -43,7 +45,9 @@ static bool adjust_run (
             "the offer has no such buckets; name some between its first and its last", "first");
         return false;
     }
-    if (counter_set_capacity (
+    if (load_capacity_fits (call, &head, (struct range){request->first, request->first + count},
+            (uint32_t) request->capacity, &shortage) &&
+        counter_set_capacity (
             call, &head, (uint32_t) request->first, (uint32_t) count, (uint32_t) request->capacity, &shortage))
         return true;
     catalog_refuse_committed (call, &shortage);

@@ -12,6 +12,7 @@
 #include "node/services/catalog/catalog_use.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/price.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/pricing/pricing.h"
 #include "schemas/runtime/assert.h"
@@ -282,6 +283,7 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
     bool shrinks = after.first > before.first || after.last < before.last || after.capacity < before.capacity ||
                    after.overbooking < before.overbooking;
     if (!shrinks || (counter_fits_head (call, &after, &shortage) &&
+                        load_capacity_fits (call, &after, (struct range){0}, 0, &shortage) &&
                         (after.overbooking >= before.overbooking || units_fit_overbooking (call, &after, &shortage))))
         return true;
     catalog_refuse_committed (call, &shortage);

@@ -12,6 +12,7 @@
 
 #define PAGE COUNTER_PAGE_BUCKETS
 #define FINDINGS_MAX 1000
+#define OVERLAPS_MAX 256          /* of one bucket */
 #define WORK_MAX (100 * METER_MS) /* for more than one day */
 
 /* A portal's guest without a booking is in the list of its calendar. */
@@ -204,12 +205,26 @@ struct overlap {
     const struct resources *resources;
     struct range seconds;
     const struct finding *holders;
+    size_t count;
+    struct seen {
+        const struct resource_rival *rival;
+        struct range seconds;
+        struct id reservation;
+    } seen[OVERLAPS_MAX];
 };
 
-static void report_overlap (
-    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *id)
+/* It is called inside a scan, so the names are read later. */
+static void note_overlap (void *argument, const struct resource_rival *rival, struct range seconds, const struct id *id)
 {
-    const struct overlap *own = argument;
+    struct overlap *own = argument;
+    own->census->is_full = own->census->is_full || own->count == OVERLAPS_MAX;
+    if (own->count < OVERLAPS_MAX)
+        own->seen[own->count++] = (struct seen){rival, seconds, *id};
+}
+
+static void report_overlap (
+    const struct overlap *own, const struct resource_rival *rival, struct range seconds, const struct id *id)
+{
     struct service_call *call = own->census->call;
     const struct resource_side *side = rival->side, *own_side = &own->resources->own;
     const struct resource_use former = {.resources = side->former != NULL ? side->former->resources : NULL,
@@ -239,9 +254,11 @@ static void report_overlaps (
     struct census *self, struct resources resources, uint32_t unit, struct range bucket, const struct finding *holders)
 {
     struct overlap own = {self, &resources, resources_seconds (&resources, &resources.own, bucket), holders};
-    resources.witness = report_overlap;
+    resources.witness = note_overlap;
     resources.witness_argument = &own;
     (void) resources_first_taken (&resources, unit, bucket);
+    for (const struct seen *seen = own.seen; seen < own.seen + own.count; seen++)
+        report_overlap (&own, seen->rival, seen->seconds, &seen->reservation);
 }
 
 static void check_units (struct census *self, const struct resources *resources, struct range buckets)

@@ -221,8 +221,11 @@ static bool counter_fits (const struct final_check *self, struct service_call *c
         const int32_t sold = note->sold[at % PAGE];
         if ((grown >> at % PAGE & 1) != 0 && load->stock_left < 0)
             return false;
-        if (sold > 0 && (load->quota_left < 0 || (load->units_left < 0 && (placed >> at % PAGE & 1) != 0) ||
-                            (load->is_taken && load->sold == (uint32_t) sold)))
+        const bool shares_rooms =
+            (head.features & OFFER_HAS_USE) != 0 && offer_is_overnight (&head) && load->sold > (uint32_t) sold;
+        if (sold > 0 &&
+            ((load->quota_left < 0 && !shares_rooms) || (load->units_left < 0 && (placed >> at % PAGE & 1) != 0) ||
+                (load->is_taken && load->sold == (uint32_t) sold)))
             return false;
     }
     return true;
@@ -257,7 +260,12 @@ static bool units_fit (const struct final_check *self, struct service_call *call
         if (note->page == first->page && id_equal (&note->offer, &first->offer) && note->unit < survey.units &&
             (note->after & ~note->before & (survey.lent[note->unit] | survey.taken)) != 0)
             return false;
-    const uint32_t more = head.kind == OFFER_KIND_TABLE && !id_is_zero (&head.quota) ? more_tables (self, first) : 0;
+    uint32_t more = 0;
+    for (const struct unit_note *note = first;
+         note != NULL && head.kind == OFFER_KIND_TABLE && !id_is_zero (&head.quota); note = note->next)
+        if (note->page == first->page && id_equal (&note->offer, &first->offer))
+            more |= note->after & ~note->before & load_lent_bits (call, &head, note->unit, buckets);
+    more &= more_tables (self, first);
     if (more != 0)
         inventory_load (call, &head, RESOURCE_WHOLE, buckets, &view, loads);
     for (uint64_t at = buckets.begin; at < buckets.end; at++)

@@ -115,6 +115,15 @@ bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay 
 /* Whether an event with another UID and other dates, which arrives on that day, must be taken for another guest. */
 bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival);
 
+/* The desk has dismissed the stay, or its guest has left or did not come. Another event on its nights is another guest. */
+bool portal_is_finished (const struct portal *portal, const struct calendar_stay *stay);
+
+/* Whether the stay's booking takes this night. */
+bool portal_has_night (const struct portal *portal, const struct calendar_stay *stay, uint64_t night);
+
+/* The night for which a room's guest arrives now: today's, or in the small hours still yesterday's. */
+uint64_t portal_tonight (const struct portal *portal);
+
 /* At the start of a fetch: marks unsettled stays for another attempt, and notices cancellations by the desk. */
 void portal_review (struct portal *portal);
 
@@ -174,6 +183,7 @@ void portal_titles_show (struct service_call *call, struct calendar *calendar, c
 
 /* ---- portal_blocks.c: only for calendars that are not converted */
 
+#define PORTAL_STAY_NIGHTS_MAX 90 /* of a stay that is only shown as taken */
 #define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
 
 /* The nights that a calendar has blocked, one room for each period. `import` is used only if it has no unit, and then

@@ -23,6 +23,12 @@ static struct calendar_nights booked_nights (struct service_call *call, const st
     return nights;
 }
 
+bool portal_has_night (const struct portal *portal, const struct calendar_stay *stay, uint64_t night)
+{
+    const struct calendar_nights has = booked_nights (portal->call, stay);
+    return has.begin <= night && night < has.end;
+}
+
 size_t portal_unbooked (
     const struct portal *portal, const struct calendar_stay *stay, struct calendar_nights lacking[2])
 {

@@ -229,26 +229,35 @@ void portal_add_apply (struct service_call *call)
     portal_answer (call, calendar);
 }
 
-/* The guests who keep their rooms only while the portal is connected. NULL if there are none. */
+/* What stays closed only while the portal is connected. NULL if there is nothing. */
 static const char *describe_unbooked (const struct portal *portal)
 {
     struct service_call *call = portal->call;
     const struct claims claims = claims_load (call, &portal->head, &portal->calendar.calendar);
     char *text = service_alloc (call, WARNING_SIZE), first[CALENDAR_DAY_TEXT_SIZE];
-    uint64_t count = 0, day = UINT64_MAX;
-    for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++)
+    uint64_t guests = 0, guest_day = UINT64_MAX, closed_day = UINT64_MAX;
+    for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++) {
+        const uint64_t day = amount_max (claim->nights.begin, portal->today);
         if ((claim->kind & CLAIMS_OF_GUESTS) != 0 && claim->nights.end > portal->today) {
-            count++;
-            day = amount_min (day, amount_max (claim->nights.begin, portal->today));
+            guests++;
+            guest_day = amount_min (guest_day, day);
+        } else if ((claim->kind & (CLAIM_CLOSURE | CLAIM_BLOCK)) != 0 && claim->nights.end > portal->today) {
+            closed_day = amount_min (closed_day, day);
         }
-    if (count == 0)
-        return NULL;
-    (void) snprintf (text, WARNING_SIZE,
-        "%.*s has %llu stay%s or request%s without a booking here, the first on %s; without the calendar, these nights "
-        "can be sold again",
-        (int) portal->calendar.name.len, (const char *) portal->calendar.name.data, (unsigned long long) count,
-        count == 1 ? "" : "s", count == 1 ? "" : "s", calendar_day_text (day, first));
-    return text;
+    }
+    if (guests > 0)
+        (void) snprintf (text, WARNING_SIZE,
+            "%.*s has %llu stay%s or request%s without a booking here, the first on %s; without the calendar, these "
+            "nights%s can be sold again",
+            (int) portal->calendar.name.len, (const char *) portal->calendar.name.data, (unsigned long long) guests,
+            guests == 1 ? "" : "s", guests == 1 ? "" : "s", calendar_day_text (guest_day, first),
+            closed_day < UINT64_MAX ? " and its closed dates" : "");
+    else if (closed_day < UINT64_MAX)
+        (void) snprintf (text, WARNING_SIZE,
+            "%.*s has closed dates, the first on %s; without the calendar, they can be sold again",
+            (int) portal->calendar.name.len, (const char *) portal->calendar.name.data,
+            calendar_day_text (closed_day, first));
+    return guests > 0 || closed_day < UINT64_MAX ? text : NULL;
 }
 
 /* Releases the claims and closes the conflicts. The stays are remembered, so that a later import recognises them, and
@@ -263,7 +272,8 @@ static bool stop_import (struct service_call *call, struct calendar *calendar, b
     const char *warning = describe_unbooked (&portal);
     if (warning != NULL && asks_first) {
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_KEPT",
-            service_text (call, warning, "; book them first, or leave ask_first out", NULL, NULL, NULL, NULL),
+            service_text (
+                call, warning, "; book or block them here first, or leave ask_first out", NULL, NULL, NULL, NULL),
             "ask_first");
         return false;
     }

@@ -5,40 +5,68 @@
 #include "node/services/base/item.h"
 #include "node/services/base/rows.h"
 #include "node/services/inventory/gate/inventory.h"
+#include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/inventory/units/load.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* that one calendar closes without a guest, in PORTAL_BLOCKS_MAX periods */
+#define MORNING_MINUTE 360
 
 struct listing {
     const struct portal *portal;
     struct claims claims;
     bool is_whole;
+    uint64_t tonight;
 };
+
+uint64_t portal_tonight (const struct portal *portal)
+{
+    struct service_call *call = portal->call;
+    const size_t mark = call->arena->used;
+    const uint64_t minute = schedule_minute (days_zone (call, &portal->head.provider), call->time_ms / 1000);
+    call->arena->used = mark;
+    return portal->today - (offer_is_overnight (&portal->head) && minute % SCHEDULE_DAY_MINUTES < MORNING_MINUTE);
+}
 
 static void add (struct listing *list, enum claim_kind kind, struct calendar_nights nights, struct range seconds)
 {
-    const struct claim claim = {kind, {amount_max (nights.begin, list->portal->today), nights.end}, seconds};
+    const uint64_t first = (kind & CLAIMS_OF_GUESTS) != 0 ? list->tonight : list->portal->today;
+    const struct claim claim = {kind, {amount_max (nights.begin, first), nights.end}, seconds};
     if (claim.nights.begin < claim.nights.end || seconds.end > list->portal->call->time_ms / 1000)
         list->claims.list[list->claims.count++] = claim;
 }
 
+/* No booking is made for last night, nor for the small hours of yesterday's hire, but the guest still has them. */
 static void add_stay (struct listing *list, const struct calendar_stay *stay)
 {
     const struct portal *portal = list->portal;
     const struct range seconds = {stay->starts_s, stay->has_ends_s ? stay->ends_s : 0};
     const bool waits = portal_is_waiting (portal, stay), is_timed = seconds.end > portal->call->time_ms / 1000;
+    const bool is_shown = portal->calendar.has_url && !stay->gone && !stay->dismissed;
     struct calendar_nights lacking[2];
     const size_t count = waits || is_timed ? portal_unbooked (portal, stay, lacking) : 0;
     for (size_t i = 0; waits && i < count; i++)
         add (list, CLAIM_GUEST, lacking[i], is_timed ? seconds : (struct range){0});
-    if (!is_timed || count > 0)
+    if (is_shown && list->tonight < portal->today && stay->arrival < portal->today &&
+        stay->departure >= portal->today && !portal_has_night (portal, stay, list->tonight))
+        add (list, CLAIM_GUEST, (struct calendar_nights){list->tonight, portal->today}, (struct range){0});
+    if (!is_timed || (waits && count > 0))
         return;
-    if (portal_is_booked (portal->call, stay))
+    if (count == 0 && portal_is_booked (portal->call, stay))
         list->claims.list[list->claims.count++] =
             (struct claim){CLAIM_TIMES, {stay->arrival, stay->departure}, seconds, stay->reservation};
-    else if (portal->calendar.has_url && !stay->gone && !stay->dismissed) /* the small hours of yesterday's hire */
+    else if (is_shown)
         add (list, CLAIM_GUEST, (struct calendar_nights){portal->today, portal->today}, seconds);
+}
+
+/* A short closure at the feed's far end may be a guest, so it counts even where blocks are ignored. */
+static void add_far_end (struct listing *list)
+{
+    const struct calendar_taken *taken = &list->portal->import.taken;
+    const struct calendar_nights *last =
+        taken->closures.runs_count > 0 ? &taken->closures.runs[taken->closures.runs_count - 1] : NULL;
+    if (last != NULL && last->end == taken->far_end && last->end - last->begin <= PORTAL_STAY_NIGHTS_MAX)
+        add (list, CLAIM_CLOSURE, *last, (struct range){0});
 }
 
 /* Until its first fetch at cluster version 6, a calendar knows only which nights have some tentative event. */
@@ -135,19 +163,21 @@ static struct listing list_claims (const struct portal *portal)
 {
     const struct calendar_import *import = &portal->import;
     const struct calendar_taken *taken = &import->taken;
-    const size_t most = 2 * import->stays_count + import->entries_count + taken->tentative.runs_count +
+    const size_t most = 3 * import->stays_count + import->entries_count + taken->tentative.runs_count +
                         2 * (import->wanted_count + taken->closures.runs_count + taken->echoes.runs_count +
                                 3 * (size_t) PORTAL_BLOCKS_MAX);
     struct listing list = {portal,
         {portal->calendar.calendar,
             portal->calendar.has_unit ? (uint32_t) portal->calendar.unit_number : CLAIM_ANY_UNIT, 0,
             service_alloc (portal->call, most * sizeof (struct claim))},
-        true};
+        true, portal_tonight (portal)};
     for (size_t i = 0; i < import->stays_count; i++)
         add_stay (&list, &import->stays[i]);
     if (!portal->calendar.ignore_blocks) {
         add_entries (&list);
         add_closed (&list);
+    } else {
+        add_far_end (&list);
     }
     return list;
 }
@@ -200,11 +230,10 @@ bool portal_open_to_change (struct service_call *call, const struct calendar *ca
 
 /* ---- the times that outlast a calendar */
 
-static bool still_needs (const struct reservation *booked, const struct id *calendar, const struct claim *times)
+static bool still_needs (const struct reservation *booked, const struct claim *times)
 {
     for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count; i++)
-        if (id_equal (&booked->calendar, calendar) && booked->items[i].first <= times->nights.begin &&
-            times->nights.begin < reserve_item_end (&booked->items[i]))
+        if (booked->items[i].first <= times->nights.begin && times->nights.begin < reserve_item_end (&booked->items[i]))
             return true;
     return false;
 }
@@ -223,10 +252,13 @@ void portal_claims_drop_times (struct service_call *call, const struct id *calen
             struct offer_head head = offer_head_of (call, &offer);
             struct claims claims = claims_load (call, &head, calendar);
             size_t kept = 0;
-            for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++)
-                if (id_equal (&claim->reservation, &booked->reservation) ? still_needs (booked, calendar, claim)
-                                                                         : claim->seconds.end > call->time_ms / 1000)
+            for (struct claim *claim = claims.list; claim < claims.list + claims.count; claim++) {
+                const bool is_own = id_equal (&claim->reservation, &booked->reservation);
+                if (is_own)
+                    claim->kind = still_needs (booked, claim) ? CLAIM_TIMES : CLAIM_FORMER_TIMES;
+                if (claim->seconds.end > call->time_ms / 1000 && (!is_own || id_equal (&booked->calendar, calendar)))
                     claims.list[kept++] = *claim;
+            }
             claims.count = kept;
             inventory_claim (call, &head, &claims);
         }

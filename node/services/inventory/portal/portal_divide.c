@@ -5,11 +5,11 @@
 
 #include "node/services/base/amount.h"
 
-#define STAY_NIGHTS_MAX 90
 #define HORIZON_DAYS_MIN 300 /* from here on, a closure may grow because the feed reaches a day further each day */
 #define FAR_END_DAYS_MIN 364 /* no portal's feed ends earlier because of its own horizon */
-#define ECHO_DAYS 180        /* so far ahead, a portal that repeats our export is expected to repeat all of it */
-#define STALE_MS 86400000    /* by then a portal has read our export again */
+#define FAR_END_MS (2 * UINT64_C (86400000)) /* within which a horizon moves on, in any zone */
+#define ECHO_DAYS 180     /* so far ahead, a portal that repeats our export is expected to repeat all of it */
+#define STALE_MS 86400000 /* by then a portal has read our export again */
 
 struct division {
     struct portal *portal;
@@ -19,6 +19,7 @@ struct division {
     struct night_set stays, closures, echoes; /* known, and still shown */
     struct calendar_nights *new_closures, *new_echoes;
     size_t new_closures_count, new_echoes_count;
+    bool is_end_moving; /* the feed's last night is new, as that of a horizon always is */
 };
 
 /* ---- what is known */
@@ -30,6 +31,16 @@ static bool is_shown (const struct division *work, uint64_t begin, uint64_t end)
     return end > today && night_set_covers (work->shown, begin < today ? amount_min (today + 1, end - 1) : begin, end);
 }
 
+static bool is_in_one_event (const struct division *work, const struct calendar_stay *stay)
+{
+    const struct portal_feed *feed = work->feed;
+    for (const struct portal_period *event = feed->periods; event < feed->periods + feed->count; event++)
+        if (event->claim == PORTAL_TAKEN && event->arrival <= amount_max (stay->arrival, work->portal->today) &&
+            event->departure >= stay->departure)
+            return true;
+    return false;
+}
+
 static void keep_stays (struct division *work)
 {
     static const struct portal_period unchanged = {.claim = PORTAL_TAKEN};
@@ -38,7 +49,8 @@ static void keep_stays (struct division *work)
     size_t count = 0;
     for (size_t i = 0; i < import->stays_count; i++) {
         const struct calendar_stay *stay = &import->stays[i];
-        if (work->feed->partners[i] != NULL || stay->gone || !is_shown (work, stay->arrival, stay->departure))
+        if (work->feed->partners[i] != NULL || stay->gone || !is_shown (work, stay->arrival, stay->departure) ||
+            (portal_is_finished (work->portal, stay) && !is_in_one_event (work, stay)))
             continue;
         work->feed->partners[i] = &unchanged;
         kept[count++] = (struct calendar_nights){stay->arrival, stay->departure};
@@ -53,8 +65,9 @@ static void keep_closures (struct division *work)
     const struct night_set known = work->portal->import.taken.closures;
     work->closures.runs = service_alloc (work->portal->call, known.runs_count * sizeof *known.runs);
     for (size_t i = 0; i < known.runs_count; i++)
-        if (known.runs[i].end > work->feed->frees_until || (known.runs[i].end - known.runs[i].begin > STAY_NIGHTS_MAX &&
-                                                               is_shown (work, known.runs[i].begin, known.runs[i].end)))
+        if (known.runs[i].end > work->feed->frees_until ||
+            (known.runs[i].end - known.runs[i].begin > PORTAL_STAY_NIGHTS_MAX &&
+                is_shown (work, known.runs[i].begin, known.runs[i].end)))
             work->closures.runs[work->closures.runs_count++] = known.runs[i];
 }
 
@@ -104,8 +117,9 @@ static bool is_echo (const struct division *work, struct calendar_nights run)
 
 static bool is_closure (const struct division *work, struct calendar_nights run)
 {
-    return run.end - run.begin > STAY_NIGHTS_MAX ||
-           (run.end >= work->portal->today + FAR_END_DAYS_MIN && run.end == night_set_end (work->shown)) ||
+    return run.end - run.begin > PORTAL_STAY_NIGHTS_MAX ||
+           (run.end >= work->portal->today + FAR_END_DAYS_MIN && run.end == night_set_end (work->shown) &&
+               work->is_end_moving) ||
            (run.begin >= work->portal->today + HORIZON_DAYS_MIN && run.begin == night_set_end (work->closures));
 }
 
@@ -125,6 +139,7 @@ static void add_run (struct division *work, const struct portal_period *event, s
             .arrival = whole ? event->arrival : run.begin,
             .departure = run.end,
             .note = event->note,
+            .origin = event->origin,
             .divided = true};
 }
 
@@ -156,6 +171,18 @@ static struct night_set to_store (struct division *work, struct night_set a, str
     return set;
 }
 
+static bool is_end_moving (struct portal *portal, uint64_t end)
+{
+    struct calendar_taken *taken = &portal->import.taken;
+    if (portal->call->rules < RULES_6 || end < portal->today + FAR_END_DAYS_MIN)
+        return true;
+    if (taken->far_end != end)
+        taken->far_end_ms = portal->call->time_ms;
+    taken->has_far_end = taken->has_far_end_ms = true;
+    taken->far_end = end;
+    return portal->call->time_ms < taken->far_end_ms + FAR_END_MS;
+}
+
 void portal_divide (struct portal *portal, struct portal_feed *feed)
 {
     const struct night_set none = {0};
@@ -164,6 +191,7 @@ void portal_divide (struct portal *portal, struct portal_feed *feed)
     /* At the first fetch, nights that both sides have are a double booking, or a booking to take over. */
     if (portal->calendar.has_key && !feed->first && work.shown.runs_count + taken->echoes.runs_count > 0)
         compare_with_export (&work);
+    work.is_end_moving = is_end_moving (portal, night_set_end (work.shown));
     keep_stays (&work);
     keep_closures (&work);
     keep_echoes (&work);

@@ -113,6 +113,14 @@ struct night_set portal_feed_keeps (
     return night_set_minus (portal->call, nights, night_set_of (&freed, 1));
 }
 
+static uint64_t origin_of (struct bytes uid)
+{
+    size_t at = uid.len;
+    while (at > 0 && uid.data[at - 1] != '@')
+        at--;
+    return at > 0 ? checksum64 (0, bytes_of (uid.data + at, uid.len - at)) : 0;
+}
+
 struct portal_feed portal_feed_read (struct portal *portal, const struct calendar_sync_request *request)
 {
     struct service_call *call = portal->call;
@@ -136,7 +144,8 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
             .arrival = day_of (
                 zone, event->has_start_ms && (by_day || !event->has_start_minute), event->start_ms, event->arrival),
             .departure = day_of (zone, converts_end, event->end_ms, event->departure),
-            .note = event->description};
+            .note = event->description,
+            .origin = origin_of (event->uid)};
         uint64_t minute =
             converts_end ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
         period.departure += minute > handover && period.departure < DAY_NUMBER_MAX;

@@ -22,8 +22,9 @@ struct portal_period {
     uint64_t uid, arrival, departure;
     struct range seconds; /* of an event with times, if the offer is hired by the day */
     struct bytes note;
-    bool divided; /* portal_divide has made it, so its UID changes with its dates */
-    bool matched; /* it is a stored stay */
+    bool divided;    /* portal_divide has made it, so its UID changes with its dates */
+    bool matched;    /* it is a stored stay */
+    uint64_t origin; /* a hash of the UID's domain */
 };
 
 struct portal_feed {

@@ -69,6 +69,19 @@ bool portal_is_other_guest (const struct portal *portal, const struct calendar_s
     return other;
 }
 
+bool portal_is_finished (const struct portal *portal, const struct calendar_stay *stay)
+{
+    struct service_call *call = portal->call;
+    const size_t mark = call->arena->used;
+    struct reservation booked;
+    const bool is_finished =
+        call->rules >= RULES_6 &&
+        (stay->dismissed || (stay->arrival <= portal->today && load_booked (call, stay, &booked) &&
+                                (booked.stage == RESERVE_STAGE_COMPLETED || booked.stage == RESERVE_STAGE_NO_SHOW)));
+    call->arena->used = mark;
+    return is_finished;
+}
+
 /* ---- outcomes */
 
 static void settle (struct calendar_stay *stay)
@@ -175,7 +188,7 @@ static void store_booking (const struct portal *portal, const struct reservation
     portal->call->for_portal = false;
 }
 
-static void mark_source (struct portal *portal, const struct id *id)
+static void mark_source (struct portal *portal, const struct calendar_stay *stay, const struct id *id)
 {
     struct reservation reservation;
     if (!reserve_load (portal->call, id, &reservation)) {
@@ -186,6 +199,8 @@ static void mark_source (struct portal *portal, const struct id *id)
     const bool had_calendar = reservation.has_calendar;
     reservation.has_calendar = true;
     reservation.calendar = portal->calendar.calendar;
+    reservation.has_portal_origin = stay->has_origin;
+    reservation.portal_origin = stay->origin;
     store_booking (portal, &reservation);
     if (had_calendar)
         portal_claims_drop_times (portal->call, &former, &reservation);
@@ -230,6 +245,8 @@ static enum service_row find_orphan (struct service_call *call, void *argument, 
         item->first + reserve_item_count (item) != search->stay->departure)
         return SERVICE_ROW_SKIPPED;
     enum identity identity = compare_room (portal, &old);
+    if (identity == SAME && old.has_portal_origin && old.portal_origin != search->stay->origin)
+        identity = UNCERTAIN; /* it came from another portal */
     if (identity > search->identity) {
         search->identity = identity;
         search->found = *id;
@@ -248,7 +265,7 @@ static bool adopt (struct portal *portal, struct calendar_stay *stay, size_t *sc
     reserve_walk_days (portal->call, &walk, &portal->calendar.provider, stay->departure - 1, stay->departure - 1);
     *scanned += walk.scanned;
     if (search.identity == SAME) {
-        mark_source (portal, &search.found);
+        mark_source (portal, stay, &search.found);
         stay->has_reservation = true;
         stay->reservation = search.found;
         settle (stay);
@@ -299,7 +316,7 @@ static bool book (struct portal *portal, struct calendar_stay *stay, struct byte
     const char *reason = item.count <= COUNTER_RUN_BUCKETS_MAX ? take_nights (portal, &attempt) : "TOO_LONG";
     if (!conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_BOOKED, reason))
         return false;
-    mark_source (portal, &create.reservation);
+    mark_source (portal, stay, &create.reservation);
     stay->has_reservation = true;
     stay->reservation = create.reservation;
     return true;
@@ -490,6 +507,8 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
             reply->moved++;
             retry_moves (import);
         }
+        if (is_booked && stay->settled && portal_is_finished (portal, stay)) /* moving it takes no night */
+            portal_review_settled (portal, stay);
         call->arena->used = mark;
         i = next_pending (import);
     }

@@ -107,7 +107,9 @@ static void take_note (const struct portal *portal, struct calendar_stay *stay, 
         stay->has_replaced = stay->replaced = true;
         unsettle (stay);
     }
-    stay->has_note_hash = true;
+    stay->has_origin = stay->has_note_hash = true;
+    stay->origin = booking->origin;
+    stay->has_uid_varies = stay->uid_varies = stay->uid != booking->uid;
     stay->note_hash = hash;
 }
 
@@ -116,7 +118,10 @@ static void take_booking (const struct portal *portal, struct calendar_stay *sta
 {
     bool running = stay->arrival <= portal->today && booking->arrival <= portal->today &&
                    stay->arrival < booking->departure && booking->arrival < stay->departure;
-    if (stay->gone || stay->departure != booking->departure || (!running && stay->arrival != booking->arrival))
+    const bool has_other_times =
+        stay->has_ends_s && !range_equal ((struct range){stay->starts_s, stay->ends_s}, booking->seconds);
+    if (stay->gone || stay->departure != booking->departure || (!running && stay->arrival != booking->arrival) ||
+        (stay->dismissed && has_other_times))
         unsettle (stay);
     take_note (portal, stay, booking);
     stay->uid = booking->uid;
@@ -157,6 +162,9 @@ static void pair (const struct portal *portal, struct portal_feed *feed, enum li
                 if (likeness == OVERLAPPING && stay->uid != 0 && !shortened &&
                     portal_is_other_guest (portal, stay, booking->arrival))
                     continue;
+                const bool has_other_uid = stay->uid != 0 && (!stay->uid_varies || booking->divided);
+                if (likeness >= SAME_DATES && has_other_uid && !shortened && portal_is_finished (portal, stay))
+                    continue;
                 booking->matched = true;
                 partners[i] = booking;
             }
@@ -181,7 +189,10 @@ static void add_new (struct portal *portal, const struct portal_feed *feed, stru
     struct calendar_import *import = &portal->import;
     for (size_t k = 0; k < feed->count && !match->overflow; k++) {
         const struct portal_period *booking = &feed->periods[k];
-        if (booking->claim != PORTAL_STAY || booking->matched || booking->departure <= portal->today)
+        const bool is_under_way =
+            booking->departure == portal->today && import->converted &&
+            (booking->seconds.end > portal->call->time_ms / 1000 || portal_tonight (portal) < portal->today);
+        if (booking->claim != PORTAL_STAY || booking->matched || (booking->departure <= portal->today && !is_under_way))
             continue;
         match->overflow = import->stays_count == PORTAL_STAYS_MAX;
         if (match->overflow)

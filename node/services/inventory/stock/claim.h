@@ -15,12 +15,13 @@
 
 /* The numbers are stored. */
 enum claim_kind {
-    CLAIM_GUEST = 1,     /* a stay that could not be booked */
-    CLAIM_TENTATIVE = 2, /* a guest has asked for the nights */
-    CLAIM_CLOSURE = 4,   /* shown as taken, but too long or too far ahead for a stay */
-    CLAIM_ECHO = 8,      /* the portal repeats our export */
-    CLAIM_BLOCK = 16,    /* not on sale there */
-    CLAIM_TIMES = 32,    /* the times of a booked event; its booking has the nights */
+    CLAIM_GUEST = 1,         /* a stay that could not be booked */
+    CLAIM_TENTATIVE = 2,     /* a guest has asked for the nights */
+    CLAIM_CLOSURE = 4,       /* shown as taken, but too long or too far ahead for a stay */
+    CLAIM_ECHO = 8,          /* the portal repeats our export */
+    CLAIM_BLOCK = 16,        /* not on sale there */
+    CLAIM_TIMES = 32,        /* the times of a booked event; its booking has the nights */
+    CLAIM_FORMER_TIMES = 64, /* takes nothing: the same, after the booking was cancelled, for its reinstatement */
 
     CLAIMS_OF_GUESTS = CLAIM_GUEST | CLAIM_TENTATIVE, /* each needs a room, even where none is free */
     CLAIMS_IF_FREE =

@@ -31,7 +31,8 @@ struct claim_search {
 static void find_claim (void *argument, const struct claims *owner, const struct claim *claim)
 {
     struct claim_search *search = argument;
-    if (owner->unit != search->unit || claim->nights.end <= search->from || claim->nights.begin >= search->nights.begin)
+    if (owner->unit != search->unit || claim->nights.begin >= claim->nights.end || claim->nights.end <= search->from ||
+        claim->nights.begin >= search->nights.begin)
         return;
     search->nights = claim->nights;
     search->calendar = owner->calendar;

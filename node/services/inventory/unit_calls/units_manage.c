@@ -5,6 +5,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/gate/inventory.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 
@@ -106,7 +107,8 @@ static bool plan_resize (struct service_call *call, const struct id *id, int64_t
         .units = units > 0 ? (uint32_t) units : UINT32_MAX,
         .old_capacity = (uint32_t) before,
         .past_before = units_past_before (call, &resizing->head)};
-    if (counter_resize_fits (call, &resizing->counters, &shortage))
+    if (counter_resize_fits (call, &resizing->counters, &shortage) &&
+        (added > 0 || load_capacity_fits (call, &resizing->head, (struct range){0}, 0, &shortage)))
         return true;
     struct refusal refusal = {.has_offer = true,
         .offer = *id,

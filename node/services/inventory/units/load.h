@@ -57,6 +57,15 @@ static inline int64_t load_left (const struct load *load)
 void inventory_load (struct service_call *call, const struct offer_head *head, uint32_t unit, struct range buckets,
     const struct load_view *view, struct load *loads);
 
+/* Whether portals' guests and lent units still fit if the offer becomes `after`, and the buckets `own` get `capacity`. An
+ * excess that does not grow fits. It looks at the next COUNTER_SET_BUCKETS_MAX buckets, or at `own` if that has any. */
+bool load_capacity_fits (struct service_call *call, const struct offer_head *after, struct range own, uint32_t capacity,
+    struct counter_shortage *shortage);
+
+/* Bits of these buckets of one page in which a table is joined for a party from outside its quota. */
+uint32_t load_lent_bits (
+    struct service_call *call, const struct offer_head *tables, uint32_t unit, struct range buckets);
+
 /* What claims take of the offer's capacity in each bucket, which is shown as blocked. The array is in the arena. */
 uint32_t *load_claimed (struct service_call *call, const struct offer_head *head, struct range buckets);
 

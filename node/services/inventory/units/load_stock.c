@@ -2,6 +2,7 @@
 #include "node/services/inventory/units/load.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/units/units_join.h"
 
 #define PAGE COUNTER_PAGE_BUCKETS
@@ -96,27 +97,33 @@ static void count_borrowed (struct service_call *call, const struct unit_booking
     }
 }
 
+uint32_t load_lent_bits (
+    struct service_call *call, const struct offer_head *tables, uint32_t unit, struct range buckets)
+{
+    struct units_occupant row;
+    uint32_t bits = 0;
+    for (uint64_t from = buckets.begin, mark = call->arena->used;
+         units_occupant_next (call, &tables->offer, unit, from, &row) && row.begin < buckets.end;
+         from = row.end, call->arena->used = mark) {
+        struct unit_booking booking = {0};
+        if ((row.flags & UNITS_FLAG_FIXED) != 0 && row.units.numbers[0] == unit)
+            units_booking_load (call, &row.reservation, &booking);
+        for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++)
+            if (stay->end == row.end && units_stay_is_in (stay, &tables->offer, unit) &&
+                is_borrowed (call, &booking, stay, &tables->quota))
+                bits |= load_bits (buckets.begin, range_common (buckets, (struct range){row.begin, row.end}));
+    }
+    return bits;
+}
+
 static void count_lent_tables (
     struct service_call *call, const struct offer_head *tables, struct range buckets, uint32_t lent[PAGE])
 {
     struct units_layout layout;
-    struct units_occupant row;
     units_layout_load (call, &tables->offer, 0, &layout);
     for (uint32_t unit = 0; unit < layout.count; unit++)
-        for (uint64_t from = buckets.begin, mark = call->arena->used;
-             units_occupant_next (call, &tables->offer, unit, from, &row) && row.begin < buckets.end;
-             from = row.end, call->arena->used = mark) {
-            struct unit_booking booking = {0};
-            bool borrowed = false;
-            if ((row.flags & UNITS_FLAG_FIXED) != 0 && row.units.numbers[0] == unit)
-                units_booking_load (call, &row.reservation, &booking);
-            for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++)
-                borrowed = borrowed || (stay->end == row.end && units_stay_is_in (stay, &tables->offer, unit) &&
-                                           is_borrowed (call, &booking, stay, &tables->quota));
-            for (uint64_t at = amount_max (row.begin, buckets.begin); borrowed && at < row.end && at < buckets.end;
-                 at++)
-                lent[at % PAGE]++;
-        }
+        for (uint32_t bits = load_lent_bits (call, tables, unit, buckets); bits != 0; bits &= bits - 1)
+            lent[__builtin_ctz (bits)]++;
 }
 
 static bool may_lend (struct service_call *call, const struct id *provider)
@@ -278,6 +285,41 @@ void load_stock (struct service_call *call, const struct offer_head *head, const
         count_others (call, head, buckets, view, &(struct lending){plan, &view->claims}, loads);
     if ((head->features & OFFER_HAS_USE) != 0 && offer_is_overnight (head))
         limit_house (call, head, buckets, view, plan, loads);
+}
+
+bool load_capacity_fits (struct service_call *call, const struct offer_head *after, struct range own, uint32_t capacity,
+    struct counter_shortage *shortage)
+{
+    const struct load_view view = {.claims.kinds = CLAIMS_OF_GUESTS, .is_exact = true, .without_quota = true};
+    const struct offer_head before = offer_head_of (call, &after->offer);
+    if ((before.features & (OFFER_HAS_CLAIMS | OFFER_HAS_LOOSE_QUOTA)) == 0 || calendar_bucket_s (&before) == 0 ||
+        calendar_bucket_s (&before) != calendar_bucket_s (after) || call->rules < RULES_6)
+        return true;
+    const uint64_t now = amount_max (calendar_bucket (call, &before, call->time_ms), before.first);
+    const struct range all =
+        range_common (own.begin < own.end ? own : (struct range){now, now + COUNTER_SET_BUCKETS_MAX},
+            (struct range){now, before.last + UINT64_C (1)});
+    for (uint64_t at = all.begin; at < all.end; at = load_page_of (at).end) {
+        const struct range part = range_common (all, load_page_of (at));
+        struct counter_page page, changed;
+        struct load loads[PAGE];
+        counter_page_load (call, &before.offer, (uint32_t) (at / PAGE), &page);
+        load_stock (call, &before, &page, part, &view, NULL, loads);
+        changed = page;
+        for (uint64_t bucket = part.begin; bucket < part.end; bucket++) {
+            const unsigned i = bucket % PAGE;
+            changed.mask |= (uint32_t) (own.begin < own.end) << i;
+            changed.capacity[i] = own.begin < own.end ? capacity : page.capacity[i];
+            const int64_t had = counter_page_total (&page, &before, i), has = counter_page_total (&changed, after, i);
+            *shortage = (struct counter_shortage){.verdict = COUNTER_SOLD_OUT,
+                .offer = after->offer,
+                .bucket = (uint32_t) bucket,
+                .limit = (uint32_t) (had - loads[i].stock_left)};
+            if (has < had && had - loads[i].stock_left > has)
+                return false;
+        }
+    }
+    return true;
 }
 
 /* ---- borrowing tables */

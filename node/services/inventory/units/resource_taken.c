@@ -93,15 +93,6 @@ struct survey {
     bool *taken;
 };
 
-void resource_blame_add (struct resource_blame *blame, const struct id *reservation)
-{
-    for (size_t i = 0; i < blame->count; i++)
-        if (id_equal (&blame->ids[i], reservation))
-            return;
-    if (blame->count < sizeof blame->ids / sizeof *blame->ids && !id_is_zero (reservation))
-        blame->ids[blame->count++] = *reservation;
-}
-
 /* `reservation` may be NULL. */
 static void add_seconds (const struct survey *survey, struct range seconds, bool buffered, const struct id *reservation)
 {
@@ -460,25 +451,32 @@ static struct survey survey_of (
     return survey;
 }
 
+/* The survey's link begins the rivals that have its side. */
 static void add_guest (void *argument, const struct claims *owner, const struct claim *guest)
 {
     const struct survey *survey = argument;
-    if (may_need_unit (owner, survey->link->unit))
+    const struct resource_rival *link = survey->link;
+    while (link != NULL && link->side == survey->rival &&
+           (link->own_unit != survey->link->own_unit || !may_need_unit (owner, link->unit)))
+        link = link->next;
+    if (link != NULL && link->side == survey->rival)
         add_use (survey, guest->nights, true);
 }
 
 void resources_mark_guests (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
 {
+    const struct resource_side *last = NULL;
     struct claim_view guests = self->claims;
     guests.kinds &= CLAIMS_OF_GUESTS;
     for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
          rival = rival->next) {
         meter_charge (1);
-        if (rival->own_unit != unit || (rival->side->head.features & OFFER_HAS_CLAIMS) == 0 ||
+        if (rival->own_unit != unit || (rival->side->head.features & OFFER_HAS_CLAIMS) == 0 || rival->side == last ||
             rival->side->former != NULL || is_own_stock (self, rival->side))
             continue;
         struct survey survey = survey_of (self, rival, buckets, taken);
         claims_each (self->call, &rival->side->head, &guests, add_guest, &survey);
+        last = rival->side;
     }
 }
 
@@ -534,26 +532,6 @@ uint64_t resources_first_taken (const struct resources *self, uint32_t unit, str
         first++;
     self->call->arena->used = mark;
     return first;
-}
-
-static void add_to_blame (
-    void *argument, const struct resource_rival *rival, struct range seconds, const struct id *reservation)
-{
-    (void) rival;
-    (void) seconds;
-    resource_blame_add (argument, reservation);
-}
-
-struct resource_blame resources_blame (const struct resources *self, uint32_t unit, uint64_t bucket)
-{
-    struct resource_blame blame = {.provider = self->own.head.provider};
-    struct resources asking = *self;
-    asking.witness = add_to_blame;
-    asking.witness_argument = &blame;
-    if (self->demand != NULL)
-        resource_blame_add (&blame, &self->demand->reservation);
-    (void) resources_first_taken (&asking, unit, (struct range){bucket, bucket + 1});
-    return blame;
 }
 
 struct resource_blame resources_sales_of_unit (const struct resources *self, uint32_t unit)

@@ -104,8 +104,8 @@ export function ConnectDialog({ offers, onClose, onConnected }: ConnectProps) {
 }
 
 const unbookedQuestion = () => ({
-  title: t("Put these guests' nights on sale again?"),
-  risk: t("The portal has guests or requests without a booking here. Their nights would no longer be kept for them."),
+  title: t("Put the portal's nights on sale again?"),
+  risk: t("The portal has closed dates, or guests without a booking here. These nights would no longer be kept."),
   button: t("Put them on sale"),
 });
 
