@@ -62,7 +62,8 @@ endif()
 
 # For cluster/chaos_simulate.bats: these files replace those of the libraries, so that --plant SLOT_SOLD_TWICE works.
 scenario_program(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/runtime/planted.c
-  ${PROJECT_SOURCE_DIR}/node/services/inventory/stock/counter_plan.c)
+  ${PROJECT_SOURCE_DIR}/node/services/inventory/units/load_plan.c
+  ${PROJECT_SOURCE_DIR}/node/services/inventory/gate/final_check.c)
 target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
 
 file(GLOB sources CONFIGURE_DEPENDS raft/*.c)
