@@ -265,6 +265,35 @@ static void test_services_ask__with_pay_later_the_last_step_books_it (void **sta
     }
 }
 
+static void test_services_ask__with_pay_later_a_provider_who_is_added_counts_too (void **state)
+{
+    (void) state;
+    struct reserve_item items[2];
+    uint64_t version;
+    const struct principal admin = world_admin ();
+    const struct patch_offer_request at_once = {.offer = music, .has_policy = true, .policy.has_approval = true};
+    prepay (w, &hall);
+    prepay (o, &music);
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &at_once), STATUS_OK);
+    struct reserve_create_request request = both (items, RESERVE_MODE_REQUEST);
+    request.has_pay_later = request.pay_later = true;
+    request.items_count = 1;
+    const struct id call = world_id (w), id = request.reservation;
+    const struct reserve_move_request move = {.reservation = id, .items = items, .items_count = 2};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request), STATUS_OK);
+    assert_int_equal (decide (w, &clerk, &id, APPROVE), STATUS_OK);
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &call, 1, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (
+        world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &call, &move, vote_on (version)), STATUS_OK);
+    const struct id part = ask.about;
+    tell (w, o);
+    pay (w, &alice, &id, PAY_WAY_CARD);
+    pay (o, &drummer, &part, PAY_WAY_DESK);
+    tell (o, w);
+    assert_int_equal (stage (w, &id), RESERVE_STAGE_CONFIRMED);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup_by_hand, teardown)
@@ -276,6 +305,7 @@ int main (void)
         TEST (test_services_ask__who_sells_without_approval_is_not_asked),
         TEST (test_services_ask__providers_of_one_shard_answer_each_for_himself),
         TEST (test_services_ask__with_pay_later_the_last_step_books_it),
+        TEST (test_services_ask__with_pay_later_a_provider_who_is_added_counts_too),
         TEST (test_services_ask__a_restore_approves_nothing),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -145,6 +145,7 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         return false;
     common->customer = whole->customer;
     common->hold = whole->state == RESERVE_STATE_HELD;
+    common->has_pay_later = common->pay_later = common->hold && whole->pay_later;
     common->has_confirms = common->confirms = call->method->number == METHOD_NUMBER_RESERVE_CONFIRM;
     if (*count == 0)
         *count = reserve_deposit_all_items (call, whole, items);
