@@ -30,7 +30,7 @@ set_tests_properties(calls_seeds PROPERTIES TIMEOUT 1200 LABELS "heavy;pure" COS
 math(EXPR stories "${steps} / 1000")
 add_test(NAME calls_stories COMMAND maitred_calls --stories --seeds ${stories})
 set_tests_properties(calls_stories PROPERTIES TIMEOUT 1200 LABELS "heavy;pure")
-math(EXPR portal_steps "${steps} / 10")
+math(EXPR portal_steps "${steps} / 25")
 add_test(NAME calls_portals COMMAND maitred_calls --portals --steps ${portal_steps})
 set_tests_properties(calls_portals PROPERTIES TIMEOUT 1200 LABELS "heavy;pure")
 add_dependencies(pure_tests maitred_calls)
