@@ -54,7 +54,8 @@ static bool takes (const struct reservation *booked, size_t i, int64_t bucket)
 {
     const struct reserve_item *item = &booked->items[i];
     uint64_t end = item->first + (item->has_count ? item->count : 1);
-    for (const struct reserve_item *freed = booked->freed; freed < booked->freed + booked->freed_count; freed++)
+    for (const struct reserve_item *freed = booked->freed; freed != NULL && freed < booked->freed + booked->freed_count;
+         freed++)
         if (id_equal (&freed->offer, &item->offer) && freed->first + freed->count == end &&
             freed->first >= item->first &&
             (!freed->has_number || freed->number == (item->has_number ? item->number : i + 1)))
@@ -102,7 +103,7 @@ static struct need need_of (const struct manor *manor, const struct reservation 
         if (takes (booked, i, night))
             add_need (&need, offer_of (manor, &booked->items[i].offer), 1);
     for (const struct unit_assignment *stay = booked->assignments;
-         stay < booked->assignments + booked->assignments_count; stay++)
+         stay != NULL && stay < booked->assignments + booked->assignments_count; stay++)
         if (stay->has_sold_offer && has_night (manor, booked, night) && (int64_t) stay->first <= night &&
             night < (int64_t) (stay->first + stay->count)) {
             add_need (&need, offer_of (manor, &stay->sold_offer), -1);
@@ -115,7 +116,8 @@ static const struct reservation *booking_of (const struct manor *manor, const st
 {
     char note[16];
     (void) snprintf (note, sizeof note, "%u", event->number);
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++)
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++)
         if (booked->state == RESERVE_STATE_CONFIRMED && bytes_equal (booked->note, bytes_text (note)))
             return booked;
     return NULL;
@@ -138,7 +140,8 @@ static struct need need_of_all (const struct manor *manor, int64_t night)
 {
     struct need all = {0};
     bool wanted[MANOR_OFFERS] = {false};
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++) {
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++) {
         const struct need need = need_of (manor, booked, night);
         all = (struct need){all.doubles + need.doubles, all.singles + need.singles, all.unnamed + need.unnamed,
             all.houses + need.houses};
@@ -156,7 +159,7 @@ static struct need need_of_all (const struct manor *manor, int64_t night)
 static const struct reservation *earlier_self (const struct manor *before, const struct reservation *booked)
 {
     static const struct reservation none = {.state = RESERVE_STATE_CANCELLED};
-    for (const struct reservation *old = before->bookings; old < before->bookings + before->count; old++)
+    for (const struct reservation *old = before->bookings; old != NULL && old < before->bookings + before->count; old++)
         if (id_equal (&old->reservation, &booked->reservation))
             return old;
     return &none;
@@ -172,7 +175,7 @@ static unsigned rooms_of (const struct manor *manor, const struct reservation *b
         rooms |= !takes (booked, i, night) ? 0 : offer == SUITE ? ROOM_ONE : offer == WHOLE_HOUSE ? 7 : 0;
     }
     for (const struct unit_assignment *stay = booked->assignments;
-         stay < booked->assignments + booked->assignments_count; stay++)
+         stay != NULL && stay < booked->assignments + booked->assignments_count; stay++)
         if (has_night (manor, booked, night) && (int64_t) stay->first <= night &&
             night < (int64_t) (stay->first + stay->count))
             rooms |= units_of (stay) & 7;
@@ -184,7 +187,8 @@ static void check_night (const struct manor *manor, const struct manor *before, 
     const struct need all = need_of_all (manor, night), old = need_of_all (before, night);
     const int overbooking = (int) manor->overbooking;
     unsigned taken = 0;
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++) {
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++) {
         const unsigned rooms = rooms_of (manor, booked, night);
         if ((rooms & taken) != 0)
             calls_fail ("M1: a room has two bookings", &booked->reservation);
@@ -222,12 +226,14 @@ static bool shows_hour (const struct manor_event *event, int64_t hour)
 
 static void check_hall (const struct manor *manor, const struct manor *before, int64_t hour, bool is_direct)
 {
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++) {
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++) {
         if (!hires_hall (manor, booked, hour))
             continue;
         const bool is_new =
             (is_direct || !booked->has_calendar) && !hires_hall (manor, earlier_self (before, booked), hour);
-        for (const struct reservation *other = manor->bookings; other < manor->bookings + manor->count; other++)
+        for (const struct reservation *other = manor->bookings; other != NULL && other < manor->bookings + manor->count;
+             other++)
             for (int64_t gap = is_new ? -manor->buffer_h : 0; other != booked && gap <= (is_new ? manor->buffer_h : 0);
                  gap++)
                 if (hires_hall (manor, other, hour + gap))
@@ -265,7 +271,8 @@ static void check_tables (const struct manor *manor, const struct manor *before,
     const unsigned terrace = TABLE_TWO | TABLE_OTHER_TWO;
     unsigned taken = 0;
     bool grows = false;
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++) {
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++) {
         const unsigned tables = tables_of (manor, booked, hour);
         if ((tables & taken) != 0)
             calls_fail ("M1: a table has two parties", &booked->reservation);
@@ -282,7 +289,8 @@ void manor_check_sales (const struct manor *manor, const struct manor *before, b
     bool has_hours = false;
     for (int64_t night = manor_today (manor); night < manor_today (manor) + NIGHTS; night++)
         check_night (manor, before, night, is_direct);
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++)
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++)
         for (size_t i = 0; i < booked->items_count; i++)
             has_hours = has_hours || (offer_of (manor, &booked->items[i].offer) >= DAY &&
                                          booked->version != earlier_self (before, booked)->version);
@@ -304,7 +312,8 @@ static bool is_left_out (const struct manor *manor, const struct manor_portal *r
                 night < end)
                 return true;
         }
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++)
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++)
         if (id_equal (&booked->calendar, &reader->calendar) && has_night (manor, booked, night))
             return true;
     return false;
@@ -330,8 +339,8 @@ void manor_check_export (struct manor *manor, const struct manor_portal *portal)
         &(struct calendar_export_request){.calendar = portal->calendar, .key = BYTES_LITERAL (MANOR_KEY)});
     for (int64_t night = manor_today (manor); night < manor_today (manor) + NIGHTS; night++) {
         bool is_open = !is_left_out (manor, portal, night);
-        for (const struct calendar_event *event = export->events; event < export->events + export->events_count;
-             event++)
+        for (const struct calendar_event *event = export->events;
+             event != NULL && event < export->events + export->events_count; event++)
             is_open = is_open && (night < (int64_t) event->arrival || night >= (int64_t) event->departure);
         if (is_open && !can_book (manor, portal->offer, night))
             calls_fail ("M3: an export is open where nothing can be sold", &portal->calendar);
@@ -353,7 +362,8 @@ static bool may_overlap (const struct manor *manor)
 {
     for (int64_t hour = manor_hour (manor); hour < manor_hour (manor) + HOURS; hour++) {
         size_t parties = 0;
-        for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++)
+        for (const struct reservation *booked = manor->bookings;
+             booked != NULL && booked < manor->bookings + manor->count; booked++)
             parties += hires_hall (manor, booked, hour) || (booked->has_calendar && has_event (manor, booked, hour));
         if (parties > 1)
             return true;
@@ -381,7 +391,8 @@ void manor_check_conflicts (struct manor *manor)
     }
     const struct conflicts_reply *listed = laws_must (manor->world, manor->owner, METHOD_NUMBER_CATALOG_CONFLICTS,
         &(struct conflicts_request){.provider = manor->provider});
-    for (const struct conflict *row = listed->conflicts; row < listed->conflicts + listed->conflicts_count; row++) {
+    for (const struct conflict *row = listed->conflicts;
+         row != NULL && row < listed->conflicts + listed->conflicts_count; row++) {
         bool has_portal = false, is_old = false; /* cluster version 5 sold some things twice */
         const bool is_hall = bytes_equal (row->name, BYTES_LITERAL ("Hall"));
         for (size_t i = 0; i < row->bookings_count; i++) {
@@ -421,15 +432,16 @@ static unsigned checked_in_to (const struct manor *manor, const struct reservati
 
 void manor_check_parties (const struct manor *manor, const struct manor *before, bool has_warned)
 {
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++) {
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++) {
         const struct reservation *old = earlier_self (before, booked);
         const bool is_record = offer_of (manor, &booked->items->offer) < DAY && /* of a stay that ended before today */
                                (int64_t) (booked->items->first + booked->items->count) < manor_today (manor);
         const unsigned units = (old->stage == RESERVE_STAGE_CONFIRMED || old->items_count == 0) && !is_record
                                    ? checked_in_to (manor, booked)
                                    : 0;
-        for (const struct reservation *other = manor->bookings; units != 0 && other < manor->bookings + manor->count;
-             other++)
+        for (const struct reservation *other = manor->bookings;
+             units != 0 && other != NULL && other < manor->bookings + manor->count; other++)
             if (other != booked && (units & checked_in_to (manor, other) & (has_warned ? 7 : ~0U)) != 0)
                 calls_fail ("M5: two parties are checked in to one room or table", &booked->reservation);
     }
@@ -470,7 +482,8 @@ void manor_check_upgrade (struct manor *manor)
     calls_background (&manor->world->shards[1]);
     const struct avail_check_reply *now = read_free (manor);
     manor_read_bookings (manor);
-    for (const struct reservation *booked = manor->bookings; booked < manor->bookings + manor->count; booked++)
+    for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
+         booked++)
         if (booked->version != earlier_self (&before, booked)->version)
             calls_fail ("M6: the upgrade changes a booking", &booked->reservation);
     for (size_t i = 0; i < now->rows_count; i++)

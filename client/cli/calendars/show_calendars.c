@@ -64,7 +64,8 @@ static void show_meanings (const struct calendar *calendar)
         [CALENDAR_MEANING_FREE] = "free: nothing is closed"};
     struct grid grid = {.right[1] = true, .whole[2] = true, .whole[3] = true};
     show_titles (&grid, titles, 4);
-    for (const struct calendar_title *row = calendar->titles; row < calendar->titles + calendar->titles_count; row++) {
+    for (const struct calendar_title *row = calendar->titles;
+         row != NULL && row < calendar->titles + calendar->titles_count; row++) {
         grid_addf (&grid, "\"%.*s\"", (int) row->title.len, row->title.len > 0 ? (const char *) row->title.data : "");
         grid_addf (&grid, "%llu", (unsigned long long) row->events);
         grid_add (&grid, row->meaning < sizeof meanings / sizeof *meanings ? meanings[row->meaning] : NULL);

@@ -64,8 +64,8 @@ static bool shift_closures (struct service_call *draft, struct zone_closed *clos
 {
     const bool follows = may_move && (closed->keeps_local_time || offer->bucket_kind == BUCKET_KIND_NIGHT);
     bool moves = false;
-    for (struct offer_closure *closure = offer->closures; closure < offer->closures + offer->closures_count;
-         closure++) {
+    for (struct offer_closure *closure = offer->closures;
+         closure != NULL && closure < offer->closures + offer->closures_count; closure++) {
         const uint64_t starts_ms = shift_ms (closed, closure->starts_ms), ends_ms = shift_ms (closed, closure->ends_ms);
         if (closure->ends_ms <= draft->time_ms ||
             (!is_shifted (closed, closure->starts_ms / 1000) && !is_shifted (closed, closure->ends_ms / 1000)))

@@ -107,7 +107,8 @@ struct holders {
 
 static bool holds_item (struct service_call *call, const struct holders *search, const struct reservation *booked)
 {
-    for (const struct reserve_item *item = booked->items; item < booked->items + booked->items_count; item++) {
+    for (const struct reserve_item *item = booked->items; item != NULL && item < booked->items + booked->items_count;
+         item++) {
         const struct offer_head head = offer_head_of (call, &item->offer);
         const struct range buckets = {item->first, item->first + reserve_item_taken (booked, item)};
         struct offer_head line[TAKEN_LINE_MAX];
@@ -129,7 +130,7 @@ static enum service_row add_holder (struct service_call *call, void *argument, c
     if (!reserve_load (call, id, &booked) || !reserve_takes_inventory (&booked))
         return SERVICE_ROW_SKIPPED;
     units_booking_load (call, id, &stays);
-    for (const struct unit_stay *stay = stays.stays; stay < stays.stays + stays.stays_count; stay++)
+    for (const struct unit_stay *stay = stays.stays; stay != NULL && stay < stays.stays + stays.stays_count; stay++)
         for (size_t place = 0; place < stay->places_count; place++) {
             const struct units_occupant at = units_occupant_of (id, stay, place);
             const struct offer_head head = offer_head_of (call, &stay->places[place].offer);

@@ -106,7 +106,8 @@ static const char *warn_of_tables (struct service_call *call, const struct reser
 {
     struct unit_booking booking;
     units_booking_load (call, &booked->reservation, &booking);
-    for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++) {
+    for (const struct unit_stay *stay = booking.stays; stay != NULL && stay < booking.stays + booking.stays_count;
+         stay++) {
         const struct offer_head head = offer_head_of (call, &units_place_of (stay)->offer);
         const struct units_occupant place = units_occupant_of (&booked->reservation, stay, stay->places_count - 1);
         if (!stay->arrived || stay->left || !zone_on_clock (calendar_bucket_s (&head)) ||

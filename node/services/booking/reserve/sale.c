@@ -140,7 +140,7 @@ static bool is_mostly_over (struct service_call *call, const struct sale *sale)
             return false;
     }
     chain_find (sale->items, sale->count, chain_items_of (sale->items, sale->count, &item->offer), &stays);
-    for (const struct item_chain *stay = stays.list; stay < stays.list + stays.count; stay++)
+    for (const struct item_chain *stay = stays.list; stay != NULL && stay < stays.list + stays.count; stay++)
         if ((stay->items >> sale->index & 1) != 0 && stay->first == item->first &&
             2 * now_s > calendar_start_s (head, stay->first) + calendar_start_s (head, stay->first + stay->count))
             return calendar_has_past (call, head);

@@ -281,8 +281,8 @@ static bool stop_import (struct service_call *call, struct calendar *calendar, b
     portal.calendar.has_url = false;
     portal.import.taken = (struct calendar_taken){0};
     portal.import.wanted_count = portal.import.entries_count = 0;
-    for (struct calendar_stay *stay = portal.import.stays; stay < portal.import.stays + portal.import.stays_count;
-         stay++) {
+    for (struct calendar_stay *stay = portal.import.stays;
+         stay != NULL && stay < portal.import.stays + portal.import.stays_count; stay++) {
         stay->has_conflict = stay->pending = stay->has_overlaps = stay->overlaps = false;
         stay->has_starts_s = stay->has_ends_s = stay->has_ends_s && portal.import.converted;
     }

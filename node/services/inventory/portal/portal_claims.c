@@ -75,7 +75,8 @@ static void add_entries (struct listing *list)
     const struct calendar_import *import = &list->portal->import;
     for (size_t i = 0; !import->has_entries && i < import->taken.tentative.runs_count; i++)
         add (list, CLAIM_TENTATIVE, import->taken.tentative.runs[i], (struct range){0});
-    for (const struct calendar_entry *entry = import->entries; entry < import->entries + import->entries_count; entry++)
+    for (const struct calendar_entry *entry = import->entries;
+         entry != NULL && entry < import->entries + import->entries_count; entry++)
         add (list, entry->tentative ? CLAIM_TENTATIVE : CLAIM_BLOCK, entry->nights,
             (struct range){entry->starts_s, entry->ends_s});
 }
@@ -119,7 +120,7 @@ static struct night_set firm_nights (const struct portal *portal, struct night_s
     const struct night_set others = night_set_minus (call, closed, known);
     struct load *loads = service_alloc (call, COUNTER_PAGE_BUCKETS * sizeof *loads);
     count = 0;
-    for (const struct calendar_nights *run = others.runs; run < others.runs + others.runs_count; run++)
+    for (const struct calendar_nights *run = others.runs; run != NULL && run < others.runs + others.runs_count; run++)
         for (uint64_t at = run->begin; at < run->end; at = load_page_of (at).end) {
             const struct range part = range_common (load_page_of (at), (struct range){at, run->end});
             inventory_load (call, &portal->head, RESOURCE_WHOLE, part, &view, loads);

@@ -141,7 +141,7 @@ uint64_t portal_double_bookings (struct service_call *call, const struct id *pro
             !portal_open (call, &calendar, &portal))
             continue;
         for (const struct calendar_stay *stay = portal.import.stays;
-             stay < portal.import.stays + portal.import.stays_count; stay++)
+             stay != NULL && stay < portal.import.stays + portal.import.stays_count; stay++)
             count += portal_is_conflict (stay) && stay->departure > portal.today &&
                      bytes_equal (stay->reason, BYTES_LITERAL ("SOLD_OUT"));
     }

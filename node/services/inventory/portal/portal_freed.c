@@ -83,8 +83,8 @@ static void follow_booking (struct service_call *call, const struct id *id)
     if (!portal_open_to_change (call, &calendar, &portal))
         return;
     bool is_lacking = false, is_claimed = false;
-    for (struct calendar_stay *stay = portal.import.stays; stay < portal.import.stays + portal.import.stays_count;
-         stay++) {
+    for (struct calendar_stay *stay = portal.import.stays;
+         stay != NULL && stay < portal.import.stays + portal.import.stays_count; stay++) {
         if (!id_equal (&stay->reservation, id))
             continue;
         const bool waited = portal_is_waiting (&portal, stay);

@@ -35,7 +35,8 @@ static void notify (struct portal *portal)
     struct calendar *calendar = &portal->calendar;
     struct calendar_import *import = &portal->import;
     bool fresh = false, overlaps = false;
-    for (const struct calendar_stay *stay = import->stays; stay < import->stays + import->stays_count; stay++) {
+    for (const struct calendar_stay *stay = import->stays; stay != NULL && stay < import->stays + import->stays_count;
+         stay++) {
         fresh = fresh || ((portal_is_conflict (stay) || stay->overlaps) && !stay->mailed);
         overlaps = overlaps || stay->overlaps;
     }
@@ -50,7 +51,8 @@ static void notify (struct portal *portal)
 static void find_overlaps (struct portal *portal)
 {
     struct calendar_import *import = &portal->import;
-    for (struct calendar_stay *stay = import->stays; stay < import->stays + import->stays_count; stay++) {
+    for (struct calendar_stay *stay = import->stays; stay != NULL && stay < import->stays + import->stays_count;
+         stay++) {
         const bool overlaps = portal_overlaps (portal, stay);
         if (overlaps && !stay->overlaps) {
             stay->mailed = false;

@@ -66,7 +66,8 @@ static bool is_same_kind (struct bytes a, struct bytes b)
 static const struct calendar_title *choice_for (const struct calendar *calendar, struct bytes title)
 {
     const struct bytes kind = kind_of (title);
-    for (const struct calendar_title *row = calendar->titles; row < calendar->titles + calendar->titles_count; row++)
+    for (const struct calendar_title *row = calendar->titles;
+         row != NULL && row < calendar->titles + calendar->titles_count; row++)
         if (row->chosen && is_same_kind (row->title, kind))
             return row;
     return NULL;
@@ -124,7 +125,8 @@ void portal_titles_show (struct service_call *call, struct calendar *calendar, c
     const struct calendar before = *calendar;
     calendar->titles = service_alloc (call, CALENDAR_TITLES_COUNT_MAX * sizeof *calendar->titles);
     calendar->titles_count = calendar->unlisted_events = 0;
-    for (const struct calendar_title *row = before.titles; row < before.titles + before.titles_count; row++)
+    for (const struct calendar_title *row = before.titles; row != NULL && row < before.titles + before.titles_count;
+         row++)
         if (row->chosen)
             calendar->titles[calendar->titles_count++] = (struct calendar_title){
                 .title = row->title, .meaning = row->meaning, .has_events = true, .has_chosen = true, .chosen = true};
@@ -145,7 +147,8 @@ static void choose (struct calendar *calendar, const struct calendar_title *choi
         .has_chosen = true,
         .chosen = true};
     size_t kept = 0;
-    for (const struct calendar_title *row = calendar->titles; row < calendar->titles + calendar->titles_count; row++)
+    for (const struct calendar_title *row = calendar->titles;
+         row != NULL && row < calendar->titles + calendar->titles_count; row++)
         if (is_same_kind (row->title, chosen.title))
             chosen.events += row->events;
         else

@@ -88,7 +88,8 @@ static bool is_borrowed (
 static void count_borrowed (struct service_call *call, const struct unit_booking *booking, const struct id *quota,
     struct range buckets, int sign, int64_t counts[PAGE])
 {
-    for (const struct unit_stay *stay = booking->stays; stay < booking->stays + booking->stays_count; stay++) {
+    for (const struct unit_stay *stay = booking->stays; stay != NULL && stay < booking->stays + booking->stays_count;
+         stay++) {
         const struct offer_head lender = offer_head_of (call, &stay->offer);
         const struct range common = range_common (buckets, (struct range){stay->begin, stay->end});
         if (id_equal (&lender.quota, quota) && is_borrowed (call, booking, stay, quota))
@@ -108,7 +109,8 @@ uint32_t load_lent_bits (
         struct unit_booking booking = {0};
         if ((row.flags & UNITS_FLAG_FIXED) != 0 && row.units.numbers[0] == unit)
             units_booking_load (call, &row.reservation, &booking);
-        for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++)
+        for (const struct unit_stay *stay = booking.stays; stay != NULL && stay < booking.stays + booking.stays_count;
+             stay++)
             if (stay->end == row.end && units_stay_is_in (stay, &tables->offer, unit) &&
                 is_borrowed (call, &booking, stay, &tables->quota))
                 bits |= load_bits (buckets.begin, range_common (buckets, (struct range){row.begin, row.end}));
@@ -328,7 +330,8 @@ bool load_capacity_fits (struct service_call *call, const struct offer_head *aft
 static void count_parties (const struct units_change *change, const struct unit_booking *booking,
     const struct id *quota, struct range buckets, int sign, int64_t counts[PAGE])
 {
-    for (const struct unit_stay *stay = booking->stays; stay < booking->stays + booking->stays_count; stay++) {
+    for (const struct unit_stay *stay = booking->stays; stay != NULL && stay < booking->stays + booking->stays_count;
+         stay++) {
         const struct offer_head head = offer_head_of (change->call, &units_place_of (stay)->offer);
         const struct range common = range_common (buckets, (struct range){stay->begin, stay->end});
         for (uint64_t at = common.begin; at < common.end && !change->is_counted && !stay->companion; at++)
@@ -344,7 +347,8 @@ static uint64_t first_short (struct units_change *change, const struct offer_hea
     int64_t borrowed[PAGE] = {0}, parties[PAGE] = {0};
     struct counter_page page;
     struct load loads[PAGE];
-    for (const struct units_edit *edit = change->edits; edit < change->edits + change->edits_count; edit++)
+    for (const struct units_edit *edit = change->edits; edit != NULL && edit < change->edits + change->edits_count;
+         edit++)
         for (int sign = -1; sign <= 1; sign += 2) {
             count_borrowed (call, sign < 0 ? &edit->before : &edit->after, &quota->offer, buckets, sign, borrowed);
             count_parties (change, sign < 0 ? &edit->before : &edit->after, &quota->offer, buckets, sign, parties);
@@ -376,7 +380,8 @@ static void check_companion (struct units_change *change, const struct unit_stay
 
 bool load_borrowed_tables_fit (struct units_change *change)
 {
-    for (const struct units_edit *edit = change->edits; edit < change->edits + change->edits_count; edit++)
+    for (const struct units_edit *edit = change->edits; edit != NULL && edit < change->edits + change->edits_count;
+         edit++)
         for (size_t i = 0; i < edit->after.stays_count; i++)
             if (edit->after.stays[i].companion)
                 check_companion (change, &edit->after.stays[i]);

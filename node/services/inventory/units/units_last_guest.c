@@ -60,7 +60,8 @@ static bool is_seated (struct service_call *call, const struct id *offer, const 
     bool is_there = false;
     if ((party->flags & UNITS_FLAG_ARRIVED) != 0)
         units_booking_load (call, &party->reservation, &booking);
-    for (const struct unit_stay *stay = booking.stays; stay < booking.stays + booking.stays_count; stay++)
+    for (const struct unit_stay *stay = booking.stays; stay != NULL && stay < booking.stays + booking.stays_count;
+         stay++)
         is_there = is_there || (stay->arrived && !stay->left && stay->end == party->end &&
                                    units_stay_is_in (stay, offer, party->units.numbers[0]));
     call->arena->used = mark;
