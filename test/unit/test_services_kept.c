@@ -241,6 +241,50 @@ static void test_kept__a_refused_cancellation_names_the_guest_who_is_still_there
     assert_refused (world_resolve (w, CANCEL, &alice, &both), REFUSED, "CHECKED_IN");
 }
 
+static bool warns_of (enum status status, const char *reference)
+{
+    struct put_reply reply;
+    assert_ok (status);
+    world_reply (w, &put_reply_type, &reply);
+    return reply.has_warning && memmem (reply.warning.data, reply.warning.len, reference, strlen (reference)) != NULL;
+}
+
+static const char *book_reference (const struct id *offer, uint64_t first)
+{
+    static char reference[7];
+    const struct id booked = book (&alice, offer, first, 1);
+    memcpy (reference, world_reservation (w, &booked).reference.data, 6);
+    return reference;
+}
+
+static void test_kept__a_new_zone_names_the_bookings_that_it_shifts (void **state)
+{
+    (void) state;
+    const char *reference = book_reference (&courts, half_at (TUESDAY, 18));
+    assert_true (warns_of (PATCH_CLUB (.has_zone = true, .zone = dubai), reference));
+}
+
+static enum status put_flat (const char *name, struct id *id)
+{
+    struct put_offer_request put = nights_request (&hotel, 1);
+    put.name = bytes_text (name);
+    *id = put.offer;
+    return world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &put);
+}
+
+static void test_kept__an_offer_that_may_replace_another_names_its_bookings (void **state)
+{
+    (void) state;
+    struct id flat, other;
+    assert_ok (put_flat ("Flat", &flat));
+    const char *reference = book_reference (&flat, TUESDAY);
+    assert_false (warns_of (put_flat ("Attic", &other), reference));
+    assert_true (warns_of (put_flat ("Flat", &other), reference));
+    assert_ok (
+        world_call (w, METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, &admin, &(struct archive_offer_request){.offer = flat}));
+    assert_true (warns_of (put_flat ("Garden flat", &other), reference));
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -258,6 +302,8 @@ int main (void)
         TEST (test_kept__a_walk_in_gets_an_empty_table),
         TEST (test_kept__a_refused_cancellation_names_the_guest_who_is_still_there),
         TEST (test_kept__a_party_that_comes_after_its_time_does_not_join_the_next),
+        TEST (test_kept__a_new_zone_names_the_bookings_that_it_shifts),
+        TEST (test_kept__an_offer_that_may_replace_another_names_its_bookings),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -38,6 +38,11 @@ static const char *ask_person (const char *finding, bool can_move)
     snprintf (sentence, sizeof sentence, "%.*s.", (int) strcspn (finding, ";"), finding); /* the rest is for programs */
     sentence[0] = (char) toupper ((unsigned char) sentence[0]);
     text_print_line (stdout, sentence);
+    const char *names = strstr (finding, "; see ");
+    if (names != NULL) {
+        snprintf (sentence, sizeof sentence, "Bookings: %s", names + strlen ("; see "));
+        text_print_line (stdout, sentence);
+    }
     if (can_move)
         puts ("  l  keep the local time: 18:00 stays 18:00. Choose this if the zone was wrong");
     puts ("  i  keep the instant: no booking moves, but they show another local time\n"

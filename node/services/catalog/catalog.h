@@ -50,9 +50,9 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer);
 /* catalog_answer with a warning, which may be NULL. */
 void catalog_answer_warning (struct service_call *call, const struct id *id, uint64_t version, const char *warning);
 
-/* A warning that names the coming bookings of an archived offer of the same name and kind, which this one could sell
+/* A warning that names the coming bookings of an offer that this one seems to replace, and which it could sell
  * again; or NULL. It fits in a put-reply. */
-const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer);
+const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer, bool is_new);
 
 /* Stores a changed provider as its next version, and publishes that. */
 void catalog_provider_store_next (struct service_call *call, struct provider *provider);
@@ -105,5 +105,8 @@ void catalog_answer (struct service_call *call, const struct id *id, uint64_t ve
 struct resource_blame;
 void catalog_refuse_sold (struct service_call *call, const char *reason, const char *message, struct refusal refusal,
     const struct resource_blame *blame);
+
+/* The warning, followed by as many names of these bookings as fit in a put-reply. */
+const char *catalog_name_sold (struct service_call *call, const char *warning, struct resource_blame blame);
 
 #endif

@@ -52,18 +52,19 @@ static void find_sales (struct service_call *call, const struct offer_head *head
 }
 
 /* "K7X2QM (Ann Daly), 4TT0BC, ..." */
-static const char *list_names (struct service_call *call, const struct id *provider, const struct resource_blame *blame)
+static const char *list_names (
+    struct service_call *call, const struct id *provider, const struct resource_blame *blame, size_t most)
 {
     const char *list = "";
-    for (size_t i = 0; i < blame->count && i < NAMED_MAX; i++) {
+    for (size_t i = 0; i < blame->count && i < most; i++) {
         const struct bytes reference = reserve_reference (call, &blame->ids[i]),
                            guest = reserve_guest_name (call, &blame->ids[i], provider);
         char name[GUEST_BYTES_MAX + 16];
         int len = snprintf (name, sizeof name, "%.6s", (const char *) reference.data);
         if (guest.len > 0 && guest.len <= GUEST_BYTES_MAX)
             snprintf (name + len, sizeof name - (size_t) len, " (%.*s)", (int) guest.len, (const char *) guest.data);
-        list = service_text (call, list, i > 0 ? ", " : "", name,
-            i + 1 == NAMED_MAX && blame->count > NAMED_MAX ? ", ..." : "", NULL, NULL);
+        list = service_text (
+            call, list, i > 0 ? ", " : "", name, i + 1 == most && blame->count > most ? ", ..." : "", NULL, NULL);
     }
     return list;
 }
@@ -80,7 +81,7 @@ void catalog_refuse_sold (struct service_call *call, const char *reason, const c
         head.provider = blame->provider;
     }
     if (search.blame.count > 0 && rights_may (call, &head.provider, RIGHT_BOOKINGS)) {
-        const char *names = list_names (call, &head.provider, &search.blame);
+        const char *names = list_names (call, &head.provider, &search.blame, NAMED_MAX);
         refusal.has_bookings = call->rules >= RULES_5;
         refusal.bookings = bytes_text (names);
         message = service_text (call, message, "; see ", names, NULL, NULL, NULL);
@@ -88,11 +89,26 @@ void catalog_refuse_sold (struct service_call *call, const char *reason, const c
     service_refuse (call, STATUS_FAILED_PRECONDITION, reason, message, &refusal);
 }
 
+const char *catalog_name_sold (struct service_call *call, const char *warning, struct resource_blame blame)
+{
+    for (size_t named = amount_min (blame.count, NAMED_MAX); named > 0; named--) {
+        const char *text =
+            service_text (call, warning, "; see ", list_names (call, &blame.provider, &blame, named), NULL, NULL, NULL);
+        if (strlen (text) <= WARNING_BYTES_MAX)
+            return text;
+    }
+    return warning;
+}
+
 /* ---- a new offer for the same thing */
+
+#define TWINS_MAX 16
 
 struct twin {
     const struct offer *offer;
-    struct id found;
+    bool is_new;
+    size_t count;
+    struct id found[TWINS_MAX];
     struct resource_blame blame;
 };
 
@@ -105,52 +121,55 @@ static bool shares_calendar (const struct offer *a, const struct offer *b)
     return shares;
 }
 
+/* An offer may be replaced if it is archived, or has the same name. One sign is enough to ask once; with both, the
+ * warning stays on the offer. */
 static enum service_row find_twin (struct service_call *call, void *argument, const struct id *id)
 {
     struct twin *twin = argument;
     const struct offer_head head = offer_head_of (call, id);
+    const bool is_archived = (head.features & OFFER_IS_ARCHIVED) != 0;
     struct offer other;
-    if ((head.features & OFFER_IS_ARCHIVED) == 0 || head.kind != twin->offer->kind || calendar_bucket_s (&head) == 0 ||
+    if ((!is_archived && !twin->is_new) || head.kind != twin->offer->kind || calendar_bucket_s (&head) == 0 ||
         id_equal (id, &twin->offer->offer) || !catalog_offer_load (call, id, &other) ||
-        !bytes_equal (other.name, twin->offer->name) || shares_calendar (twin->offer, &other))
+        shares_calendar (twin->offer, &other))
         return SERVICE_ROW_SKIPPED;
-    twin->found = *id;
-    return SERVICE_ROW_FULL;
+    if ((bytes_equal (other.name, twin->offer->name) || (is_archived && twin->is_new)) && !counter_is_idle (call, id))
+        twin->found[twin->count++] = *id;
+    return twin->count == TWINS_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
 static enum service_row add_coming_sale (struct service_call *call, void *argument, const struct id *id)
 {
     struct twin *twin = argument;
-    const struct offer_head head = offer_head_of (call, &twin->found);
     struct reservation booked;
-    for (size_t i = 0, count = reserve_load (call, id, &booked) ? booked.items_count : 0; i < count; i++)
-        if (takes_from (call, &twin->found, &booked, i) &&
-            booked.items[i].first + reserve_item_taken (&booked, &booked.items[i]) >
-                calendar_bucket (call, &head, call->time_ms))
-            resource_blame_add (&twin->blame, id);
+    for (size_t i = 0, count = reserve_load (call, id, &booked) ? booked.items_count : 0; i < count; i++) {
+        const struct offer_head head = offer_head_of (call, &booked.items[i].offer);
+        for (size_t k = 0; k < twin->count && booked.state <= RESERVE_STATE_CONFIRMED; k++)
+            if (taken_from (&head, &twin->found[k]) && calendar_bucket_s (&head) > 0 &&
+                booked.items[i].first + reserve_item_taken (&booked, &booked.items[i]) >
+                    calendar_bucket (call, &head, call->time_ms))
+                resource_blame_add (&twin->blame, id);
+    }
     return twin->blame.count > NAMED_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
-const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer)
+const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer, bool is_new)
 {
     const struct key offers = key_entity (TABLE_PROVIDER_OFFER, &offer->provider);
-    struct twin twin = {offer};
+    struct twin twin = {offer, is_new, .blame.provider = offer->provider};
     struct reserve_walk walk = {
         .page = &(struct service_page){.limit = 1}, .visit = add_coming_sale, .argument = &twin};
     if (zone_bucket_s (offer->bucket_kind, offer->slot_minutes) == 0 || offer->has_archived)
         return NULL;
     (void) service_list (call, walk.page, &offers, true, find_twin, &twin);
-    if (!id_is_zero (&twin.found))
+    if (twin.count > 0)
         reserve_walk_days (
             call, &walk, &offer->provider, amount_less (call->time_ms / 1000 / ZONE_DAY_S, 1), DAY_NUMBER_MAX);
-    for (; twin.blame.count > 0; twin.blame.count--) { /* as many names as fit */
-        const char *text = service_text (call,
-            "this offer sells again what the archived one of its name has sold; give both one resource, or see ",
-            list_names (call, &offer->provider, &twin.blame), NULL, NULL, NULL, NULL);
-        if (strlen (text) <= WARNING_BYTES_MAX)
-            return text;
-    }
-    return NULL;
+    if (twin.blame.count == 0)
+        return NULL;
+    return catalog_name_sold (call,
+        "if this offer replaces another, it can sell again what that one has sold, unless both take one resource",
+        twin.blame);
 }
 
 /* ---- keeping them */

@@ -104,7 +104,8 @@ void catalog_warnings_show (struct service_call *call, struct offer *offer)
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
     bool apart = shares_no_calendar (call, offer), twice = lets_house_twice (offer);
     const char *bad_quota = quota_problem (call, offer);
-    const char *twin = rights_may (call, &offer->provider, RIGHT_MANAGE) ? catalog_sales_of_twin (call, offer) : NULL;
+    const char *twin =
+        rights_may (call, &offer->provider, RIGHT_MANAGE) ? catalog_sales_of_twin (call, offer, false) : NULL;
     if ((twin == NULL && !idle_terms && !always_open && !apart && !twice && bad_quota == NULL) ||
         !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;

@@ -9,6 +9,7 @@
 #include "node/services/catalog/catalog_seating.h"
 #include "node/services/catalog/catalog_use.h"
 #include "node/services/catalog/catalog_zone_closed.h"
+#include "node/services/inventory/units/load.h"
 
 #define SHIFTED_MAX 100
 #define TEXT_BYTES 200
@@ -29,6 +30,7 @@ struct change {
     size_t found;       /* bookings that would show another local time */
     size_t count;       /* the first of them, in the list */
     struct shifted list[SHIFTED_MAX];
+    struct resource_blame blame;
 };
 
 static void find_shift (struct service_call *call, struct change *change, const struct reservation *booked)
@@ -60,6 +62,7 @@ static void find_shift (struct service_call *call, struct change *change, const 
     if (!comes)
         return;
     change->found++;
+    resource_blame_add (&change->blame, &booked->reservation);
     change->fits_no_slot = change->fits_no_slot || !has_slot;
     change->loses_hours = change->loses_hours || (!has_slot && by_hour);
     change->is_impossible = change->is_impossible || !fits || !has_slot || change->count == SHIFTED_MAX;
@@ -113,10 +116,11 @@ static void refuse_shifts (struct service_call *call, const struct change *chang
     else if (!can_move)
         advice = ", and one is checked in or has parts that cannot move together; keep their instant, then move them";
     /* The field tells a client that asks a person which choices to offer. */
-    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
+    catalog_refuse_sold (call, "ZONE_SHIFTS_BOOKINGS",
         service_text (call, count_text (call, change), change->found == 0 ? " may" : " would",
             " show another local time in this zone", advice, NULL, NULL),
-        is_question && !can_move ? "zone" : "bookings_keep");
+        (struct refusal){.has_field = true, .field = bytes_text (is_question && !can_move ? "zone" : "bookings_keep")},
+        &change->blame);
 }
 
 static void warn (struct service_call *call, const struct change *change, struct put_reply *reply)
@@ -176,6 +180,39 @@ static void check_resources (struct service_call *draft, const struct id *provid
     }
 }
 
+/* A portal's events keep their instant, so a booking that has moved may meet one. */
+static void check_shifted (struct service_call *draft, const struct id *provider, const struct id *id)
+{
+    const struct load_view view = {.claims.kinds = CLAIMS_OF_GUESTS | CLAIM_TIMES, .is_exact = true};
+    const size_t mark = draft->arena->used;
+    struct load *loads = service_alloc (draft, COUNTER_RUN_BUCKETS_MAX * sizeof *loads);
+    struct reservation booked;
+    const size_t count =
+        reserve_load (draft, id, &booked) && booked.state <= RESERVE_STATE_CONFIRMED ? booked.items_count : 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_item *item = &booked.items[i];
+        const struct offer_head head = offer_head_of (draft, &item->offer);
+        if (!id_equal (&head.provider, provider) || !zone_on_clock (calendar_bucket_s (&head)))
+            continue;
+        const uint64_t taken = reserve_item_taken (&booked, item);
+        inventory_load (draft, &head, RESOURCE_WHOLE, (struct range){item->first, item->first + taken}, &view, loads);
+        for (uint64_t k = 0; k < taken; k++)
+            if (loads[k].is_taken) {
+                catalog_refuse_sold (draft, "RESOURCE_CLASH",
+                    "a booking would then overlap another one, or a portal's event; move it first, or keep the instant",
+                    (struct refusal){.has_field = true,
+                        .field = BYTES_LITERAL ("zone"),
+                        .has_offer = true,
+                        .offer = item->offer,
+                        .has_bucket = true,
+                        .bucket = item->first + k},
+                    &(struct resource_blame){*provider, 1, {*id}});
+                return;
+            }
+    }
+    draft->arena->used = mark;
+}
+
 /* The same zone may come with offsets for more years. */
 static bool has_same_offsets (const struct service_call *call, const struct change *change)
 {
@@ -218,6 +255,7 @@ bool catalog_zone_change (struct service_call *call, const struct put_provider_r
     struct key key = key_entity (TABLE_PROVIDER, &present->provider),
                offers = key_entity (TABLE_PROVIDER_OFFER, &present->provider);
     struct change change = {.provider = &present->provider,
+        .blame.provider = present->provider,
         .before = present->has_zone ? &present->zone : NULL,
         .after = request->has_zone ? &request->zone : NULL};
     if (has_same_offsets (call, &change))
@@ -240,8 +278,12 @@ bool catalog_zone_change (struct service_call *call, const struct put_provider_r
         catalog_zone_restore (draft, &closed);
     if (!draft->answered && closed.left > 0 && (closed.keeps_local_time || !request->has_bookings_keep))
         report_closed (draft, request, reply);
+    if (!draft->answered && reply->has_shifted_bookings)
+        reply->warning = bytes_text (catalog_name_sold (draft, (const char *) reply->warning.data, change.blame));
     if (!draft->answered && has_hours)
         check_resources (draft, change.provider);
+    for (size_t i = 0; i < change.count && !draft->answered; i++)
+        check_shifted (draft, change.provider, &change.list[i].reservation);
     if (has_hours && call->rules >= RULES_6 && (closed.keeps_local_time || !request->has_bookings_keep))
         note_change (draft, change.provider);
     draft_end (call, draft);

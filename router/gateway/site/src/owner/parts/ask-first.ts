@@ -37,7 +37,7 @@ export async function askFirst<Reply extends { warning?: string }>(
 export const createOffer = (offer: NonNullable<Body<"post", "/v1/offers">>) =>
   askFirst(ask_first => write("post", "/v1/offers", {}, { ...offer, ask_first }), {
     title: t("Add it although dates could be sold twice?"),
-    risk: t("An archived offer of this name still has bookings, and the new one would sell their dates again."),
+    risk: t("An earlier offer still has bookings. If the new one replaces it, their dates could be sold again."),
     button: t("Add it anyway"),
   });
 

@@ -17,6 +17,7 @@ import { SettingsPage } from "./frame";
 interface Question {
   zone: string;
   canMove: boolean;
+  bookings: string | undefined;
   keep?: "local_time" | "instant";
 }
 
@@ -57,7 +58,8 @@ function Business() {
       // A cluster whose upgrade is not finished cannot check the bookings, so the owner is asked in any case.
       const tooEarly = isRefusal(error, "UPGRADE_PENDING");
       if (!asked && (isRefusal(error, "ZONE_SHIFTS_BOOKINGS") || (askFirst && tooEarly))) {
-        setQuestion({ zone, canMove: !(isRefusal(error, "ZONE_SHIFTS_BOOKINGS") && error.problem.field === "zone") });
+        const problem = isRefusal(error, "ZONE_SHIFTS_BOOKINGS") ? error.problem : undefined;
+        setQuestion({ zone, canMove: problem?.field !== "zone", bookings: problem?.bookings });
         throw new InputError(
           t("The time zone is not changed yet. Choose what your coming bookings keep, and save again."),
         );
@@ -86,6 +88,7 @@ function Business() {
         <TextField label={t("VAT number")} maxLength={40} {...bind("tax_number")} />
         <ZoneField {...bind("zone")} />
       </div>
+      {asked?.bookings && <p>{t("Affected bookings: {bookings}", { bookings: asked.bookings })}</p>}
       {asked && !asked.canMove && (
         <p>
           {t(
