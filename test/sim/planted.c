@@ -263,6 +263,7 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (UNCHECKED_UNDO, "calls", PORTALS, "undoing a check-out does not ask whether it fits"),
     ENTRY (UNCHECKED_ASSIGN, "calls", PORTALS, "an upgrade does not ask whether it fits"),
     ENTRY (UNCHECKED_BLOCK, "calls", PORTALS, "a block does not ask whether it fits"),
+    ENTRY (UNCHECKED_CHECK_IN, "calls", PORTALS, "a check-in does not ask whether the last guest has left"),
     ENTRY (THING_EDIT_FREES_SALE, "calls", STORIES, "new hours or resources of an offer free what was sold"),
     ENTRY (THING_LAST_ROOM_FREED, "calls", STORIES, "removing the last named room frees what a house has sold"),
     ENTRY (THING_SET_UP_SERVES_NOBODY, "calls", STORIES,

@@ -1,6 +1,7 @@
 #include "node/services/inventory/gate/final_check.h"
 
 #include "node/services/base/item.h"
+#include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
@@ -22,13 +23,20 @@ struct unit_note {
     uint32_t before, after; /* bits: it is occupied */
 };
 
+/* A party that is checked in to a unit. */
+struct party_note {
+    struct party_note *next;
+    struct id offer, reservation;
+    uint32_t unit;
+    bool is_new; /* the command has put it there */
+};
+
 bool final_check_applies (uint32_t method)
 {
     static const uint32_t exempt[] = {METHOD_NUMBER_RESERVE_CANCEL, METHOD_NUMBER_RESERVE_RELEASE,
         METHOD_NUMBER_RESERVE_CHECK_OUT, METHOD_NUMBER_RESERVE_NO_SHOW, METHOD_NUMBER_TXN_FOLLOW,
         METHOD_NUMBER_TXN_SETTLE, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, METHOD_NUMBER_CALENDAR_DISMISS,
-        METHOD_NUMBER_CATALOG_PUT_PROVIDER, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, METHOD_NUMBER_CALENDAR_UPDATE,
-        METHOD_NUMBER_CALENDAR_REMOVE};
+        METHOD_NUMBER_CALENDAR_UPDATE, METHOD_NUMBER_CALENDAR_REMOVE};
     for (size_t i = 0; i < sizeof exempt / sizeof *exempt; i++)
         if (method == exempt[i])
             return false;
@@ -109,6 +117,41 @@ static void note_units (
     }
 }
 
+static struct party_note *party_note_of (
+    const struct final_check *self, const struct id *offer, uint32_t unit, const struct id *reservation)
+{
+    struct party_note *note = self->parties;
+    while (note != NULL &&
+           (note->unit != unit || !id_equal (&note->reservation, reservation) || !id_equal (&note->offer, offer)))
+        note = note->next;
+    return note;
+}
+
+static void note_party (struct final_check *self, struct bytes key, struct bytes value, bool is_new)
+{
+    struct units_occupant party;
+    struct id offer;
+    if (!units_occupant_parse (key, value, &party) || (party.flags & UNITS_FLAG_ARRIVED) == 0 ||
+        !key_read_id (key, 1, &offer))
+        return;
+    struct party_note *note = party_note_of (self, &offer, party.units.numbers[0], &party.reservation);
+    if (note == NULL) {
+        note = new_note (self, sizeof *note);
+        *note = (struct party_note){self->parties, offer, party.reservation, party.units.numbers[0], true};
+        self->parties = note;
+    }
+    note->is_new = note->is_new && is_new;
+}
+
+/* A row that is written for a guest who has not arrived needs no look at the old one. */
+static void note_occupant (struct final_check *self, struct bytes key, struct bytes value)
+{
+    struct bytes old;
+    note_party (self, key, value, true);
+    if ((value.len == 0 || self->parties != NULL) && state_get (self->below, key, &old))
+        note_party (self, key, old, false);
+}
+
 /* The board itself keeps a unit's stays apart, so its bitmaps matter only where others take units too, or count them. */
 static bool shares_units (const struct final_check *self, const struct id *offer)
 {
@@ -124,6 +167,8 @@ static void note_write (struct final_check *self, struct bytes key, struct bytes
     struct bytes old;
     struct id offer;
     self->adds_unassigned = self->adds_unassigned || table == TABLE_UNIT_UNASSIGNED;
+    if (table == TABLE_UNIT_OCCUPANT)
+        note_occupant (self, key, value);
     if ((table != TABLE_COUNTER && table != TABLE_UNIT_PAGE) || key.len != PAGE_KEY_BYTES ||
         !key_read_id (key, 1, &offer) || (table == TABLE_UNIT_PAGE && !shares_units (self, &offer)))
         return;
@@ -171,6 +216,7 @@ void final_check_restart (struct final_check *self)
     self->arena->size = self->arena_size;
     self->counters = NULL;
     self->units = NULL;
+    self->parties = NULL;
     self->adds_unassigned = false;
 }
 
@@ -282,6 +328,22 @@ static bool is_first_of_page (const struct final_check *self, const struct unit_
     return first == note;
 }
 
+/* Whether tonight's party has the room to itself. Naming an offer's rooms only records who is there already. */
+static bool party_fits (const struct final_check *self, struct service_call *call, const struct party_note *note)
+{
+    const struct offer_head head = offer_head_of (call, &note->offer);
+    struct units_occupant party;
+    if (!note->is_new || head.bucket_kind != BUCKET_KIND_NIGHT)
+        return true;
+    const uint64_t now = calendar_bucket (call, &head, call->time_ms);
+    if (!units_occupant_next (call, &note->offer, note->unit, now, &party) || party.begin > now ||
+        party.units.count != 1 || !id_equal (&party.reservation, &note->reservation))
+        return true;
+    const struct units_last_guest last = units_last_guest (call, &note->offer, note->unit, now);
+    return !last.is_due || last.goes_on ||
+           party_note_of (self, &note->offer, note->unit, &last.stay.reservation) != NULL;
+}
+
 bool final_check_passes (struct final_check *self, struct service_call *call)
 {
     const size_t mark = call->arena->used;
@@ -292,6 +354,9 @@ bool final_check_passes (struct final_check *self, struct service_call *call)
         fits = counter_fits (self, call, note);
     for (const struct unit_note *note = self->units; fits && note != NULL; note = note->next, call->arena->used = mark)
         fits = !is_first_of_page (self, note) || units_fit (self, call, note);
+    for (const struct party_note *note = self->parties; fits && note != NULL;
+         note = note->next, call->arena->used = mark)
+        fits = party_fits (self, call, note);
     call->for_portal = was_for_portal;
     call->arena->used = mark;
     return fits;

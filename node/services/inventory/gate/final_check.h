@@ -18,6 +18,7 @@ struct final_check {
     size_t arena_size;
     struct counter_note *counters;
     struct unit_note *units;
+    struct party_note *parties;
     bool adds_unassigned; /* a stay was left without a unit */
 };
 

@@ -303,7 +303,7 @@ bool units_settle (struct units_change *change, bool may_move)
             const struct units_edit *edit = &change->edits[0];
             if (!id_equal (&edit->reservation, &stay->now.reservation))
                 edit++;
-            if (moves_in (edit, stay))
+            if (moves_in (edit, stay) && !PLANTED (UNCHECKED_CHECK_IN))
                 move_in (edit, stay, may_move && !stay->pinned && (stay->now.flags & UNITS_FLAG_FIXED) == 0);
             else if (may_move && !stay->pinned && (stay->now.flags & UNITS_FLAG_FIXED) == 0 && sits_down (edit, stay))
                 sit_at_vacant (stay);
