@@ -444,6 +444,84 @@ static void test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_gues
     SOLD_OUT (rooms, today + 1);
 }
 
+static void test_claims__a_portal_frees_no_night_of_a_guest_from_a_spreadsheet (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A");
+    struct reserve_item item = world_item (&rooms, today + 1, 2, 1);
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &desk,
+        &(struct reserve_create_request){.reservation = world_id (w),
+            .mode = RESERVE_MODE_BOOK,
+            .items = &item,
+            .items_count = 1,
+            .has_imported = true,
+            .imported = true,
+            .has_contact = true,
+            .contact = {.has_name = true, .name = BYTES_LITERAL ("Ann Daly")}}));
+    const struct id listing = connect_portal (&rooms, NULL);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 3)), 0, 0, 0, 0);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 4)), 0, 1, 0, 0);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 6, 8)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (&rooms), "1000110011");
+    assert_string_equal (exported (&listing), "R1-4");
+    assert_changes (import (&listing, NULL, 0), 0, 0, 0, 1);
+    assert_int_equal (only_conflict ().kind, CALENDAR_CONFLICT_KIND_NOT_CANCELLED);
+    assert_string_equal (free_nights (&rooms), "1000111111");
+}
+
+static void test_claims__a_type_is_closed_where_the_portal_has_only_some_of_its_guests (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), listing = connect_portal (&rooms, NULL);
+    (void) book (&alice, &rooms, today + 1, 4);
+    (void) IMPORT (&listing, event ("w", BOOKED, 1, 2), tentative (event ("x", BOOKED, 3, 4)),
+        event ("y", BOOKED, 6, 7), event ("z", BOOKED, 6, 8));
+    assert_string_equal (exported (&listing), "N1-2 N3-4");
+}
+
+static void test_claims__the_overbooking_does_not_use_up_blocks (void **state)
+{
+    (void) state;
+    for (int is_named = 0; is_named < 2; is_named++) {
+        const struct id rooms = is_named ? inn ("AB") : venue (OFFER_KIND_ROOM, 1440, 2);
+        const struct id listing = connect_portal (&rooms, is_named ? "A" : NULL);
+        assert_ok (PATCH (rooms, .has_policy = true, .policy = {.has_overbooking = true, .overbooking = 1}));
+        (void) IMPORT (&listing, event ("own", BLOCKED, 1, 2));
+        (void) book (&alice, &rooms, today + 1, 1);
+        (void) book (&bob, &rooms, today + 1, 1);
+        SOLD_OUT (rooms, today + 1);
+    }
+}
+
+static void test_claims__a_new_connection_recognises_each_guest (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), first = connect_portal (&rooms, NULL);
+    (void) IMPORT (&first, event ("ann@one.test", BOOKED, 1, 3), event ("eve@one.test", BOOKED, 5, 6));
+    const struct id ann = booking_from (1);
+    assert_ok (move (&desk, &ann, &rooms, today + 1, 3));
+    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){first}));
+    const struct id second = connect_portal (&rooms, NULL);
+    struct portal_event feed[] = {event ("bob@one.test", BOOKED, 1, 3), event ("ann@one.test", BOOKED, 1, 3),
+        event ("eve@one.test", BOOKED, 7, 8)};
+    assert_changes (import (&second, feed, 3), 1, 1, 0, 0);
+    assert_changes (import (&second, feed + 1, 2), 0, 0, 1, 0);
+    assert_int_equal (world_reservation (w, &ann).state, RESERVE_STATE_CONFIRMED);
+    assert_string_equal (free_nights (&rooms), "2111222122");
+}
+
+static void test_claims__a_new_zone_moves_no_booking_onto_an_event (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 12), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    const struct time_zone dubai = {.name = BYTES_LITERAL ("Asia/Dubai"), .offset_s = 14400};
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 21), 1);
+    (void) IMPORT (&listing, tentative (party_at (BOOKED, TUESDAY, 19, 21)));
+    assert_refused (
+        PATCH_CLUB (.has_zone = true, .zone = dubai, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_LOCAL_TIME),
+        REFUSED, "RESOURCE_CLASH");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -476,6 +554,11 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_claims__the_upgrade_frees_nothing, setup_version_5, teardown),
         cmocka_unit_test_setup_teardown (
             test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest, setup_version_5, teardown),
+        TEST (test_claims__a_portal_frees_no_night_of_a_guest_from_a_spreadsheet),
+        TEST (test_claims__a_type_is_closed_where_the_portal_has_only_some_of_its_guests),
+        TEST (test_claims__the_overbooking_does_not_use_up_blocks),
+        TEST (test_claims__a_new_connection_recognises_each_guest),
+        TEST (test_claims__a_new_zone_moves_no_booking_onto_an_event),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

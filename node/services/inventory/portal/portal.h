@@ -104,7 +104,26 @@ struct portal_match {
  * second run on the same feed changes nothing. */
 struct portal_match portal_match (struct portal *portal, const struct calendar_sync_request *request);
 
+/* ---- portal_adopt.c */
+
+/* Whether a booking is the one that the portal has sold. */
+enum portal_identity { PORTAL_OTHER, PORTAL_UNCERTAIN, PORTAL_SAME };
+
+/* Makes the booking that of the stay. */
+void portal_adopt (struct portal *portal, struct calendar_stay *stay, const struct id *id);
+
+/* When an import ends: leaves the stays' present UIDs on their bookings. */
+void portal_adopt_prepare (struct portal *portal);
+
+/* Before any stay of the first fetch is followed. False if it needs another log entry. */
+bool portal_adopt_by_uid (struct portal *portal);
+
+/* For a stay of the first fetch that is about to be booked. Where equal dates may be another guest's, the desk decides. */
+enum portal_identity portal_adopt_by_dates (struct portal *portal, struct calendar_stay *stay, size_t *scanned);
+
 /* ---- portal_follow.c */
+
+bool portal_names_guest (const struct portal *portal, const struct reservation *booked);
 
 /* Whether the stay has a reservation that is still confirmed. */
 bool portal_is_booked (struct service_call *call, const struct calendar_stay *stay);

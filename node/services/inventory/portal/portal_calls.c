@@ -277,6 +277,7 @@ static bool stop_import (struct service_call *call, struct calendar *calendar, b
             "ask_first");
         return false;
     }
+    portal_adopt_prepare (&portal);
     portal.calendar = *calendar;
     portal.calendar.has_url = false;
     portal.import.taken = (struct calendar_taken){0};

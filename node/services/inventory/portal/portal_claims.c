@@ -99,12 +99,12 @@ static struct calendar_nights closed_span (struct listing *list, struct night_se
         portal->today, list->is_whole ? amount_max (span.end, portal->today + NIGHTS_MAX) : span.end};
 }
 
-/* Those of a house's closed nights that were firm before, or whose rooms are all free now. */
+/* The closed nights that were firm before, or could be sold now. A named unit shows by itself whether it is free. */
 static struct night_set firm_nights (const struct portal *portal, struct night_set closed)
 {
     struct service_call *call = portal->call;
-    const struct load_view view = {.claims.kinds = CLAIMS_OF_GUESTS, .is_exact = true, .without_quota = true};
-    if ((portal->head.features & OFFER_HAS_USE) == 0 || !offer_is_overnight (&portal->head))
+    const struct load_view view = {.claims.kinds = CLAIMS_OF_GUESTS, .is_exact = true, .without_overbooking = true};
+    if (portal->calendar.has_unit && (portal->head.features & OFFER_HAS_USE) == 0)
         return (struct night_set){0};
     const struct claims stored = claims_load (call, &portal->head, &portal->calendar.calendar);
     struct calendar_nights *runs =
@@ -125,7 +125,7 @@ static struct night_set firm_nights (const struct portal *portal, struct night_s
             const struct range part = range_common (load_page_of (at), (struct range){at, run->end});
             inventory_load (call, &portal->head, RESOURCE_WHOLE, part, &view, loads);
             for (uint64_t night = part.begin; night < part.end && count < NIGHTS_MAX; night++)
-                if (!loads[night - part.begin].is_taken)
+                if (load_left (&loads[night - part.begin]) > 0)
                     runs[count++] = (struct calendar_nights){night, night + 1};
         }
     struct night_set firm = night_set_common (call, closed, night_set_union (call, known, night_set_of (runs, count)));
@@ -149,10 +149,9 @@ static void add_closed (struct listing *list)
     const struct night_set sets[] = {
         {.runs = import->wanted, .runs_count = import->wanted_count}, import->taken.closures, import->taken.echoes};
     static const enum claim_kind kinds[] = {CLAIM_BLOCK, CLAIM_CLOSURE, CLAIM_ECHO};
-    struct calendar_nights span =
-        closed_span (list, night_set_union (call, sets[0], night_set_union (call, sets[1], sets[2])));
-    const struct night_set firm = firm_nights (
-        list->portal, night_set_common (call, night_set_union (call, sets[0], sets[1]), night_set_of (&span, 1)));
+    const struct night_set all = night_set_union (call, sets[0], night_set_union (call, sets[1], sets[2]));
+    struct calendar_nights span = closed_span (list, all);
+    const struct night_set firm = firm_nights (list->portal, night_set_common (call, all, night_set_of (&span, 1)));
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         const struct night_set set = night_set_common (call, sets[k], night_set_of (&span, 1));
         add_set (list, kinds[k], night_set_common (call, set, firm), true);

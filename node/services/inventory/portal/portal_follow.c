@@ -3,7 +3,6 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/billing/billing.h"
-#include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/inventory/units/resource.h"
@@ -47,7 +46,7 @@ static bool has_charge (const struct reservation *booked)
 }
 
 /* A new booking has only the portal's name. */
-static bool names_guest (const struct portal *portal, const struct reservation *booked)
+bool portal_names_guest (const struct portal *portal, const struct reservation *booked)
 {
     const struct contact *contact = &booked->contact;
     return contact->has_email || contact->has_telephone ||
@@ -63,7 +62,7 @@ bool portal_is_other_guest (const struct portal *portal, const struct calendar_s
     bool other = false;
     if (load_booked (call, stay, &booked)) {
         bool running = booked.stage != RESERVE_STAGE_CONFIRMED || stay->arrival < portal->today;
-        other = running ? arrival > portal->today + 1 : has_charge (&booked) || names_guest (portal, &booked);
+        other = running ? arrival > portal->today + 1 : has_charge (&booked) || portal_names_guest (portal, &booked);
     }
     call->arena->used = mark;
     return other;
@@ -181,100 +180,6 @@ static const char *take_nights (struct portal *portal, const struct attempt *att
 
 /* ---- new stays */
 
-static void store_booking (const struct portal *portal, const struct reservation *booked)
-{
-    portal->call->for_portal = true;
-    reserve_lookup_store (portal->call, booked);
-    portal->call->for_portal = false;
-}
-
-static void mark_source (struct portal *portal, const struct calendar_stay *stay, const struct id *id)
-{
-    struct reservation reservation;
-    if (!reserve_load (portal->call, id, &reservation)) {
-        service_damage (portal->call);
-        return;
-    }
-    const struct id former = reservation.calendar;
-    const bool had_calendar = reservation.has_calendar;
-    reservation.has_calendar = true;
-    reservation.calendar = portal->calendar.calendar;
-    reservation.has_portal_origin = stay->has_origin;
-    reservation.portal_origin = stay->origin;
-    store_booking (portal, &reservation);
-    if (had_calendar)
-        portal_claims_drop_times (portal->call, &former, &reservation);
-}
-
-/* Whether a booking is the one that the portal has sold. */
-enum identity { OTHER, UNCERTAIN, SAME };
-
-static enum identity compare_room (struct portal *portal, const struct reservation *old)
-{
-    struct unit_booking booking;
-    if (!portal->calendar.has_unit)
-        return old->has_calendar || portal->head.capacity == 1 ? SAME : UNCERTAIN;
-    units_booking_load (portal->call, &old->reservation, &booking);
-    const struct unit_place *place = booking.stays_count == 1 ? units_place_of (booking.stays) : NULL;
-    bool in_room = place != NULL && place->numbers_count == 1 && place->numbers[0] == portal->calendar.unit_number &&
-                   id_equal (&place->offer, &portal->calendar.offer);
-    if (old->has_calendar || portal->head.capacity == 1 || (place != NULL && booking.stays->locked))
-        return in_room ? SAME : OTHER;
-    return UNCERTAIN;
-}
-
-struct search {
-    struct portal *portal;
-    const struct calendar_stay *stay;
-    enum identity identity;
-    struct id found;
-};
-
-static enum service_row find_orphan (struct service_call *call, void *argument, const struct id *id)
-{
-    struct search *search = argument;
-    struct portal *portal = search->portal;
-    struct reservation old;
-    if (!reserve_load (call, id, &old) || !old.imported || old.state != RESERVE_STATE_CONFIRMED || old.items_count != 1)
-        return SERVICE_ROW_SKIPPED;
-    const struct reserve_item *item = old.items;
-    struct key source = key_entity (TABLE_CALENDAR, &old.calendar);
-    bool running = item->first <= portal->today && search->stay->arrival <= portal->today;
-    if ((old.has_calendar && service_exists (call, &source)) || !id_equal (&item->offer, &portal->calendar.offer) ||
-        (!running && item->first != search->stay->arrival) ||
-        item->first + reserve_item_count (item) != search->stay->departure)
-        return SERVICE_ROW_SKIPPED;
-    enum identity identity = compare_room (portal, &old);
-    if (identity == SAME && old.has_portal_origin && old.portal_origin != search->stay->origin)
-        identity = UNCERTAIN; /* it came from another portal */
-    if (identity > search->identity) {
-        search->identity = identity;
-        search->found = *id;
-    }
-    return identity == SAME ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
-}
-
-/* A new calendar takes over the bookings of one that was removed, and those that came from a spreadsheet. Where equal
- * dates may be another guest's, the desk decides. Returns false if the stay is to be booked. */
-static bool adopt (struct portal *portal, struct calendar_stay *stay, size_t *scanned)
-{
-    if (!bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST)))
-        return false;
-    struct search search = {.portal = portal, .stay = stay};
-    struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = find_orphan, .argument = &search};
-    reserve_walk_days (portal->call, &walk, &portal->calendar.provider, stay->departure - 1, stay->departure - 1);
-    *scanned += walk.scanned;
-    if (search.identity == SAME) {
-        mark_source (portal, stay, &search.found);
-        stay->has_reservation = true;
-        stay->reservation = search.found;
-        settle (stay);
-    } else if (search.identity == UNCERTAIN) {
-        raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_BOOKED, PORTAL_MAY_EXIST);
-    }
-    return search.identity != OTHER;
-}
-
 static struct id new_id (const struct portal *portal, const struct calendar_stay *stay, uint64_t purpose)
 {
     const struct service_call *call = portal->call;
@@ -291,7 +196,12 @@ static bool book (struct portal *portal, struct calendar_stay *stay, struct byte
         settle (stay);
         return false;
     }
-    if (adopt (portal, stay, scanned))
+    const enum portal_identity identity = portal_adopt_by_dates (portal, stay, scanned);
+    if (identity == PORTAL_SAME)
+        settle (stay);
+    else if (identity == PORTAL_UNCERTAIN)
+        raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_BOOKED, PORTAL_MAY_EXIST);
+    if (identity != PORTAL_OTHER)
         return false;
     struct reserve_item item = {.offer = portal->calendar.offer,
         .first = first,
@@ -316,9 +226,7 @@ static bool book (struct portal *portal, struct calendar_stay *stay, struct byte
     const char *reason = item.count <= COUNTER_RUN_BUCKETS_MAX ? take_nights (portal, &attempt) : "TOO_LONG";
     if (!conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_BOOKED, reason))
         return false;
-    mark_source (portal, stay, &create.reservation);
-    stay->has_reservation = true;
-    stay->reservation = create.reservation;
+    portal_adopt (portal, stay, &create.reservation);
     return true;
 }
 
@@ -341,7 +249,8 @@ static bool cancel (struct portal *portal, struct calendar_stay *stay, const str
         is_simple (booked) && (booked->stage != RESERVE_STAGE_CONFIRMED || booked->items->first < portal->today);
     if (over || (begun && stay->departure <= portal->today + 1))
         settle (stay);
-    else if (begun || !is_simple (booked) || has_charge (booked) || bills_exist (portal->call, &booked->reservation))
+    else if (begun || booked->adopted || !is_simple (booked) || has_charge (booked) ||
+             bills_exist (portal->call, &booked->reservation))
         raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED, NULL);
     else
         return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED,
@@ -394,6 +303,10 @@ static bool move (struct portal *portal, struct calendar_stay *stay, const struc
     }
     if (stay->departure <= item.first || stay->departure - item.first > COUNTER_RUN_BUCKETS_MAX)
         return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, "OUT_OF_RANGE");
+    if (booked->adopted && (item.first > old_first || stay->departure < old_end)) {
+        raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, NULL);
+        return false;
+    }
     item.has_count = true;
     item.count = stay->departure - item.first;
     const struct reserve_move_request request = {
@@ -405,6 +318,13 @@ static bool move (struct portal *portal, struct calendar_stay *stay, const struc
     if (stay->has_conflict)
         give_up_nights (portal, booked, item);
     return false;
+}
+
+/* A new calendar cannot tell whether its portal has shortened the stay, or the desk has extended the booking. */
+static bool is_found_whole (const struct portal *portal, const struct calendar_stay *stay)
+{
+    struct calendar_nights lacking[2];
+    return bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST)) && portal_unbooked (portal, stay, lacking) == 0;
 }
 
 /* Another guest's event has taken the place of the one that was booked. */
@@ -488,7 +408,11 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 {
     struct service_call *call = portal->call;
     struct calendar_import *import = &portal->import;
-    size_t i = next_pending (import), scanned = 0;
+    size_t scanned = 0;
+    reply->more = !portal_adopt_by_uid (portal);
+    if (reply->more)
+        return;
+    size_t i = next_pending (import);
     for (int attempts = 0;
          attempts < ATTEMPTS_MAX && scanned < SCANNED_MAX && i < import->stays_count && !call->damaged; attempts++) {
         size_t mark = call->arena->used;
@@ -503,6 +427,8 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
             reply->cancelled += cancel (portal, stay, &booked);
         } else if (!is_booked) {
             reply->booked += book (portal, stay, notes[i], &scanned);
+        } else if (is_found_whole (portal, stay)) {
+            settle (stay);
         } else if (move (portal, stay, &booked)) {
             reply->moved++;
             retry_moves (import);

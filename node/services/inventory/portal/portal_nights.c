@@ -27,6 +27,7 @@ struct nights_export {
     struct load_view view;
     const struct nights_blocks *blocks; /* before cluster version 6; otherwise NULL */
     bool on_sale;
+    bool may_list_several; /* the portal may sell another room on the nights of its own guests */
     struct own_stay *own;
     size_t own_count;
     struct units_occupant occupant; /* the room's next one */
@@ -61,7 +62,8 @@ static void list_own (struct nights_export *work)
             uint64_t first = booked.items->first, end = first + reserve_item_taken (&booked, booked.items);
             struct calendar_nights sold = {
                 first > stay->arrival ? first : stay->arrival, end < stay->departure ? end : stay->departure};
-            bool unmoved = !stay->settled && !stay->dismissed; /* it still has the portal's earlier dates */
+            bool unmoved =
+                !stay->settled && !stay->dismissed && !booked.adopted; /* it still has the portal's earlier dates */
             work->own[work->own_count++] =
                 (struct own_stay){stay->reservation, unmoved ? (struct calendar_nights){first, end} : sold};
         }
@@ -86,7 +88,35 @@ static struct night_set list_shown (const struct portal *portal)
         night_set_union (call, taken->closures, taken->echoes));
 }
 
+/* A portal that only shows nights as taken lists one room. If its own stay were closed there, the echo would hide the
+ * stay's cancellation for ever. */
+static bool may_list_several (const struct calendar *calendar)
+{
+    for (size_t i = 0; i < calendar->titles_count; i++)
+        if (calendar->titles[i].meaning == CALENDAR_MEANING_TAKEN && calendar->titles[i].events > 0)
+            return false;
+    return !calendar->has_unit;
+}
+
 /* ---- one page */
+
+/* Closes the nights that the portal's guests and others have filled together. The portal cannot know that. */
+static void close_shared (const struct nights_export *work, const struct counter_page *counters,
+    const struct load *loads, struct nights_page *page)
+{
+    struct service_call *call = work->portal.call;
+    const struct offer_head *head = &work->portal.head;
+    const struct claims claims = claims_load (call, head, &work->portal.calendar.calendar);
+    uint32_t unbooked[PAGE] = {0};
+    for (const struct claim *claim = claims.list; claim < claims.list + claims.count; claim++)
+        if ((claim->kind & CLAIMS_OF_GUESTS) != 0)
+            nights_count (
+                &(struct calendar_nights){claim->nights.begin, claim->nights.end}, page->nights.begin, unbooked);
+    for (unsigned i = 0; i < PAGE; i++)
+        if (page->states[i] == NIGHT_OPEN && load_left (&loads[i]) <= unbooked[i] &&
+            page->own[i] + unbooked[i] + head->overbooking < counter_page_total (counters, head, i))
+            page->states[i] = NIGHT_CLOSED;
+}
 
 /* A hold closes a night, but is no booking yet. Past nights only tell when a running stay began. */
 static void judge_load (const struct nights_export *work, struct nights_page *page)
@@ -108,6 +138,8 @@ static void judge_load (const struct nights_export *work, struct nights_page *pa
         else if (!is_past && (loads[i].is_taken || loads[i].is_unit_taken || load_left (&loads[i]) + page->own[i] <= 0))
             page->states[i] = NIGHT_CLOSED;
     }
+    if (!is_past && work->may_list_several)
+        close_shared (work, &counters, loads, page);
 }
 
 static void close_dates (const struct nights_export *work, struct nights_page *page)
@@ -302,7 +334,7 @@ static uint64_t next_page (const struct nights_export *work, uint64_t from)
 static bool list_events (
     struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
 {
-    struct nights_export work = {.reply = reply};
+    struct nights_export work = {.reply = reply, .may_list_several = may_list_several (calendar)};
     const struct offer_head *head = &work.portal.head;
     struct nights_page *page = service_alloc (call, sizeof *page);
     struct bytes name;

@@ -34,7 +34,7 @@ struct claim {
     struct range nights;
     struct range seconds;  /* empty unless its event has times, and the offer is hired by the day */
     struct id reservation; /* of CLAIM_TIMES; otherwise zero */
-    bool is_firm;          /* a house was closed while all its rooms were free, so this repeats no booking of one */
+    bool is_firm;          /* the nights could have been sold here, so it repeats no booking */
 };
 
 /* The claims of one calendar. */

@@ -10,7 +10,8 @@
  *   1. A portal's guest takes one of the offer and of its quota, whether or not that is free. If their room is taken, they
  *      need another.
  *   2. Any other claim takes one where the offer could be sold, and nothing elsewhere. Each calendar counts once. A firm
- *      one keeps a house closed even after a portal's guest has got one of its rooms.
+ *      one repeats no booking, so it also counts against the overbooking, as one on a free named unit does. It keeps a
+ *      house closed even after a portal's guest has got one of its rooms.
  *   3. A room that a house takes, or a table that another offer's party has, counts against its own offer's quota. */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_LOAD_H
 #define MAITRED_NODE_SERVICES_INVENTORY_UNITS_LOAD_H

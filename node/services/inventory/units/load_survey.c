@@ -18,7 +18,7 @@ struct surveyor {
     struct units_layout layout;
     uint32_t *asked;       /* bits of each unit: it has a claim by rule 2 */
     uint32_t blocks[PAGE]; /* such claims that name no unit */
-    uint32_t firm;         /* bits: one of them is firm */
+    uint32_t firm;         /* bits: some claim by rule 2 is known to repeat no booking */
     struct {               /* the calendar whose claims are being added up */
         struct id id;
         uint32_t unit, blocked, guests[PAGE];
@@ -148,19 +148,23 @@ static void grant_blocks (struct surveyor *self, bool has_units)
     counter_page_load (self->call, &self->head->offer, (uint32_t) (self->buckets.begin / PAGE), &page);
     for (uint64_t at = self->buckets.begin; at < self->buckets.end; at++) {
         const unsigned i = at % PAGE;
-        uint64_t spare = amount_less (counter_page_total (&page, self->head, i),
-            (uint64_t) self->head->overbooking + page.held[i] + counter_page_confirmed (&page, i) + survey->guests[i]);
+        const uint64_t overbooking = self->head->overbooking, total = counter_page_total (&page, self->head, i);
+        const bool is_firm = (self->firm & bit (i)) != 0;
+        uint64_t spare =
+            amount_less (total, (uint64_t) page.held[i] + counter_page_confirmed (&page, i) + survey->guests[i]);
         if (has_units)
-            spare = amount_min (spare, amount_less (survey->free[i], survey->floating[i]));
-        if ((survey->taken & ~self->firm & bit (i)) != 0)
+            spare = amount_min (spare, amount_less (survey->free[i] + overbooking, survey->floating[i]));
+        if ((survey->taken & bit (i)) != 0 && !(is_firm && offer_is_overnight (self->head)))
             continue;
         for (uint32_t unit = 0; unit < survey->units && survey->blocks[i] < spare; unit++)
             if ((self->asked[unit] & ~used_bits (survey, unit) & bit (i)) != 0) {
                 survey->claimed[unit] |= bit (i);
+                self->firm |= bit (i);
                 survey->free[i]--;
                 survey->blocks[i]++;
             }
-        const uint32_t unnamed = (uint32_t) amount_min (self->blocks[i], spare - survey->blocks[i]);
+        spare = is_firm ? amount_min (spare, amount_less (total, overbooking)) : amount_less (spare, overbooking);
+        const uint32_t unnamed = (uint32_t) amount_min (self->blocks[i], amount_less (spare, survey->blocks[i]));
         survey->blocks[i] += unnamed;
         survey->floating[i] += unnamed;
     }
@@ -221,6 +225,7 @@ static void add_heirs (struct surveyor *self)
             continue;
         begin_survey (&heir, open_rivals (call, &head, self->view));
         finish_survey (&heir);
+        self->firm |= heir.firm;
         for (unsigned i = 0; i < PAGE; i++) {
             self->survey->guests[i] += theirs.guests[i];
             self->survey->floating[i] += theirs.guests[i];
