@@ -10,7 +10,9 @@
  *   M3  An export is open only where a sale would succeed, apart from the portal's own events and any portal's blocks.
  *   M4  A portal's guest without a room is a conflict of that calendar. Overlapping bookings, and no others, are listed.
  *   M5  No two parties are checked in to one room, nor to one table without a warning.
- *   M6  The upgrade changes no booking, and frees nothing but a mere block that gives way to a portal's guest. */
+ *   M6  The upgrade changes no booking, and frees nothing but a mere block that gives way to a portal's guest.
+ *   M7  No direct sale takes a free room that a portal only shows as taken, whatever that portal joins or echoes.
+ *   M8  A change of the set-up or a new connection cancels no booking, and books no guest twice. */
 #ifndef MAITRED_TEST_CALLS_MANOR_H
 #define MAITRED_TEST_CALLS_MANOR_H
 
@@ -44,6 +46,10 @@ struct manor_portal {
     enum manor_offer offer;
     bool is_connected;
     struct manor_event events[MANOR_EVENTS]; /* as it was last fetched */
+    unsigned room;                           /* the number of the listed room, or 0 */
+    bool joins, echoes;                      /* it shows runs of taken nights, and among them those of our export */
+    int64_t read_day;                        /* when it last read that export */
+    uint64_t closed;                         /* a bit for each night from then on */
 };
 
 struct manor {
@@ -55,6 +61,7 @@ struct manor {
     uint64_t overbooking; /* of the doubles */
     uint64_t upgraded_ms; /* 0 if it has begun at cluster version 6 */
     struct manor_portal portals[MANOR_PORTALS];
+    unsigned events; /* the last number of an event or a feed's address */
     size_t count;
     const struct reservation *bookings; /* of this step */
 };
@@ -74,6 +81,26 @@ static inline void *manor_send (struct manor *manor, uint32_t method, void *requ
     return laws_call (manor->world, manor->owner, method, request);
 }
 
+static inline int64_t manor_draw (const struct manor *manor, int64_t limit)
+{
+    return (int64_t) calls_below (manor->world, (uint64_t) limit);
+}
+
+static inline bool manor_is_upgraded (const struct manor *manor)
+{
+    return services_rules (&manor->world->shards[1].rows) >= RULES_6;
+}
+
+/* ---- manor_portals.c */
+
+/* One portal is connected for this offer, changes its feed, or is disconnected. */
+void manor_portal_step (struct manor *manor, enum manor_offer offer);
+void manor_fetch_all (struct manor *manor);
+bool manor_shows_night (const struct manor_portal *portal, int64_t night);
+
+/* Removes a portal's calendar, and connects the same feed again. */
+void manor_reconnect (struct manor *manor, struct manor_portal *portal);
+
 /* ---- manor_check.c */
 
 void manor_read_bookings (struct manor *manor);
@@ -85,6 +112,7 @@ void manor_check_conflicts (struct manor *manor);
 
 /* M5, after a step that gave no warning. */
 void manor_check_parties (const struct manor *manor, const struct manor *before, bool has_warned);
+void manor_check_kept (const struct manor *manor, const struct manor *before);
 void manor_check_upgrade (struct manor *manor);
 
 /* ---- manor_story.c */

@@ -182,11 +182,40 @@ static unsigned rooms_of (const struct manor *manor, const struct reservation *b
     return rooms;
 }
 
+/* M7. Where the room has a booking already, the portal may only echo that. So may one that lists the house, where another portal has a room. */
+static void check_shown (
+    const struct manor *manor, const struct manor *before, const struct manor_portal *portal, int64_t night)
+{
+    const unsigned listed = portal->offer == WHOLE_HOUSE ? 7
+                            : portal->offer == SINGLE    ? ROOM_THREE
+                            : portal->room == 2          ? ROOM_TWO
+                                                         : ROOM_ONE;
+    bool is_shown = false;
+    for (const struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++)
+        is_shown = is_shown || (event->meaning == SHOWN_TAKEN && event->first <= night && night < event->end &&
+                                   (event->unclear >> (night - event->first) & 1) == 0);
+    for (const struct manor_portal *other = manor->portals; other < manor->portals + MANOR_PORTALS; other++)
+        is_shown = is_shown && (other == portal || portal->offer != WHOLE_HOUSE || !manor_shows_night (other, night));
+    for (size_t i = 0; is_shown && i < before->count; i++) {
+        const struct reservation *old = &before->bookings[i];
+        is_shown = (rooms_of (before, old, night) & listed) == 0 &&
+                   !(id_equal (&old->calendar, &portal->calendar) && has_night (before, old, night));
+    }
+    for (size_t i = 0; is_shown && i < manor->count; i++) {
+        const struct reservation *booked = &manor->bookings[i];
+        if (!booked->has_calendar && (rooms_of (manor, booked, night) & listed) != 0 &&
+            !has_night (before, earlier_self (before, booked), night))
+            calls_fail ("M7: a sale takes a room that a portal shows as taken", &booked->reservation);
+    }
+}
+
 static void check_night (const struct manor *manor, const struct manor *before, int64_t night, bool is_direct)
 {
     const struct need all = need_of_all (manor, night), old = need_of_all (before, night);
     const int overbooking = (int) manor->overbooking;
     unsigned taken = 0;
+    for (size_t i = 0; i < MANOR_PORTALS; i++)
+        check_shown (manor, before, &manor->portals[i], night);
     for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
          booked++) {
         const unsigned rooms = rooms_of (manor, booked, night);
@@ -304,6 +333,9 @@ void manor_check_sales (const struct manor *manor, const struct manor *before, b
 
 static bool is_left_out (const struct manor *manor, const struct manor_portal *reader, int64_t night)
 {
+    const bool may_be_running = night == manor_today (manor) && manor_shows_night (reader, night + 1);
+    if (reader->joins && (manor_shows_night (reader, night) || may_be_running))
+        return true;
     for (const struct manor_portal *portal = manor->portals; portal < manor->portals + MANOR_PORTALS; portal++)
         for (const struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++) {
             const int64_t first = event->is_timed ? event->first / 24 - 2 : event->first,
@@ -444,6 +476,28 @@ void manor_check_parties (const struct manor *manor, const struct manor *before,
              units != 0 && other != NULL && other < manor->bookings + manor->count; other++)
             if (other != booked && (units & checked_in_to (manor, other) & (has_warned ? 7 : ~0U)) != 0)
                 calls_fail ("M5: two parties are checked in to one room or table", &booked->reservation);
+    }
+}
+
+/* ---- M8 */
+
+void manor_check_kept (const struct manor *manor, const struct manor *before)
+{
+    for (size_t i = 0; i < manor->count; i++) {
+        const struct reservation *booked = &manor->bookings[i], *old = earlier_self (before, booked);
+        if (old->state == RESERVE_STATE_CONFIRMED && booked->state != old->state)
+            calls_fail ("M8: a change of the set-up cancels a booking", &booked->reservation);
+        for (size_t k = 0; old->items_count == 0 && booked->note.len > 0 && k < before->count; k++)
+            if (before->bookings[k].stage == RESERVE_STAGE_CONFIRMED &&
+                bytes_equal (before->bookings[k].note, booked->note))
+                calls_fail ("M8: a portal's guest is booked twice", &booked->reservation);
+    }
+    for (int64_t night = manor_today (manor); night < manor_today (manor) + NIGHTS; night++)
+        check_night (manor, manor, night, false);
+    for (int64_t hour = manor_hour (manor); manor->offset_h != before->offset_h && hour < manor_hour (manor) + HOURS;
+         hour++) {
+        check_hall (manor, manor, hour, false);
+        check_tables (manor, manor, hour);
     }
 }
 

@@ -7,7 +7,7 @@
 #include "router/worker/calendar_feed.h"
 #include "schemas/runtime/assert.h"
 
-#define TEXT_SIZE 2048
+#define TEXT_SIZE 4096
 
 static const struct {
     const char *parameter, *suffix;
@@ -27,17 +27,19 @@ static size_t write_time (char *out, size_t size, const char *name, const struct
                                      : snprintf (out, size, "%s;VALUE=DATE:%.8s\r\n", name, stamp));
 }
 
-static size_t write_feed (const struct manor_event events[MANOR_EVENTS], char text[TEXT_SIZE])
+static size_t write_feed (const struct manor_event events[MANOR_FEED_EVENTS], char text[TEXT_SIZE])
 {
     size_t len = (size_t) snprintf (text, TEXT_SIZE,
         "BEGIN:VCALENDAR\r\nBEGIN:VTIMEZONE\r\nTZID:Mountain Time\r\nBEGIN:STANDARD\r\nDTSTART:16010101T000000\r\n"
         "TZOFFSETFROM:-0700\r\nTZOFFSETTO:-0700\r\nEND:STANDARD\r\nEND:VTIMEZONE\r\n");
-    for (const struct manor_event *event = events; event < events + MANOR_EVENTS; event++) {
+    for (const struct manor_event *event = events; event < events + MANOR_FEED_EVENTS; event++) {
         if (event->meaning == NO_EVENT)
             continue;
         len += (size_t) snprintf (text + len, TEXT_SIZE - len,
-            "BEGIN:VEVENT\r\nUID:%u\r\nDESCRIPTION:%u\r\nSUMMARY:%s\r\n%s", event->number, event->number,
-            event->meaning == BLOCKED ? "Not available" : "Reserved",
+            "BEGIN:VEVENT\r\nUID:%u@portal.test\r\nDESCRIPTION:%u\r\nSUMMARY:%s\r\n%s", event->number, event->number,
+            event->meaning == BLOCKED       ? "Not available"
+            : event->meaning == SHOWN_TAKEN ? "CLOSED - Not available"
+                                            : "Reserved",
             event->meaning == TENTATIVE ? "STATUS:TENTATIVE\r\n" : "");
         len += write_time (text + len, TEXT_SIZE - len, "DTSTART", event, event->first);
         len += write_time (text + len, TEXT_SIZE - len, "DTEND", event, event->end);
@@ -46,12 +48,13 @@ static size_t write_feed (const struct manor_event events[MANOR_EVENTS], char te
     return len + (size_t) snprintf (text + len, TEXT_SIZE - len, "END:VCALENDAR\r\n");
 }
 
-size_t manor_feed_read (const struct manor_event events[MANOR_EVENTS], struct manor_parsed parsed[MANOR_EVENTS])
+size_t manor_feed_read (
+    const struct manor_event events[MANOR_FEED_EVENTS], struct manor_parsed parsed[MANOR_FEED_EVENTS])
 {
     static struct calendar_feed feed;
     char text[TEXT_SIZE];
     calendar_feed_read (&feed, text, write_feed (events, text), 0);
-    maitre_assert (feed.error[0] == '\0' && feed.count <= MANOR_EVENTS);
+    maitre_assert (feed.error[0] == '\0' && feed.count <= MANOR_FEED_EVENTS);
     for (size_t i = 0; i < feed.count; i++) {
         const struct maitred_portal_event *event = &feed.events[i];
         parsed[i] = (struct manor_parsed){.arrival = event->arrival,

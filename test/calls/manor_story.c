@@ -1,11 +1,9 @@
-/* What the manor's desk, owner and portals do. Each story leans towards the rooms, the hall or the tables, so that sales meet. */
+/* What the manor's desk and owner do. Each story leans towards the rooms, the hall or the tables, so that sales meet. */
 #include "test/calls/manor.h"
 
-#include <stdio.h>
-
-#include "schemas/generated/calendar.h"
 #include "schemas/generated/tables.h"
 
+#define UPGRADE_STEP_MAX 50
 #define HOUR_MS UINT64_C (3600000)
 
 static const enum manor_offer areas[][6] = {{DOUBLE, DOUBLE, DOUBLE_SAVER, SINGLE, SUITE, WHOLE_HOUSE},
@@ -15,19 +13,8 @@ static const enum manor_offer areas[][6] = {{DOUBLE, DOUBLE, DOUBLE_SAVER, SINGL
 struct story {
     struct manor manor;
     const enum manor_offer *area;
-    unsigned events;
     bool has_warned;
 };
-
-static int64_t draw (const struct manor *manor, int64_t limit)
-{
-    return (int64_t) calls_below (manor->world, (uint64_t) limit);
-}
-
-static bool is_upgraded (const struct manor *manor)
-{
-    return services_rules (&manor->world->shards[1].rows) >= RULES_6;
-}
 
 /* ---- the set-up */
 
@@ -88,6 +75,8 @@ static void set_zone (struct manor *manor, int64_t offset_h)
 {
     if (manor_send (manor, METHOD_NUMBER_CATALOG_PATCH_PROVIDER,
             &(struct patch_provider_request){.provider = manor->provider,
+                .has_bookings_keep = manor_draw (manor, 2) == 0,
+                .bookings_keep = ZONE_KEEP_LOCAL_TIME,
                 .has_zone = true,
                 .zone = {.name = BYTES_LITERAL ("Etc/Manor"), .offset_s = offset_h * 3600}}) != NULL)
         manor->offset_h = offset_h;
@@ -97,14 +86,14 @@ static void open_manor (struct story *story)
 {
     static const int64_t offsets[] = {0, -5, 9}, hours[][2] = {{10, 18}, {10, 22}, {12, 34}};
     struct manor *manor = &story->manor;
-    const int64_t *day = hours[draw (manor, 3)];
+    const int64_t *day = hours[manor_draw (manor, 3)];
     manor->provider = laws_open_provider (manor->world, manor->owner, 1);
     manor->has_wing = story->area == areas[1];
-    manor->overbooking = !manor->has_wing && draw (manor, 4) == 0;
+    manor->overbooking = !manor->has_wing && manor_draw (manor, 4) == 0;
     manor->day_from_h = day[0];
     manor->day_to_h = day[1];
-    manor->buffer_h = draw (manor, 2);
-    set_zone (manor, offsets[draw (manor, 3)]);
+    manor->buffer_h = manor_draw (manor, 2);
+    set_zone (manor, offsets[manor_draw (manor, 3)]);
     for (enum manor_offer offer = WING; offer < MANOR_OFFERS; offer++) {
         open_offer (manor, offer);
         add_units (manor, offer,
@@ -126,138 +115,8 @@ static void open_manor (struct story *story)
 /* With the wing, nothing draws on the doubles, because a quota is one level deep. */
 static enum manor_offer draw_offer (const struct story *story)
 {
-    const enum manor_offer offer = story->area[draw (&story->manor, 6)];
+    const enum manor_offer offer = story->area[manor_draw (&story->manor, 6)];
     return offer == DOUBLE_SAVER && story->manor.has_wing ? AGENT : offer;
-}
-
-/* ---- the portals */
-
-static void fetch (struct manor *manor, const struct manor_portal *portal)
-{
-    struct manor_parsed parsed[MANOR_EVENTS];
-    struct portal_event events[MANOR_EVENTS];
-    const struct calendar_reply *shown = laws_must (manor->world, manor->owner, METHOD_NUMBER_CALENDAR_GET,
-        &(struct calendar_request){.calendar = portal->calendar});
-    struct calendar_sync_request sync = {.calendar = portal->calendar,
-        .revision = shown->calendar.revision,
-        .has_events = true,
-        .events = events,
-        .events_count = manor_feed_read (portal->events, parsed),
-        .has_skipped = true,
-        .skipped = 1};
-    for (size_t i = 0; i < sync.events_count; i++) {
-        const struct manor_parsed *one = &parsed[i];
-        events[i] = (struct portal_event){.has_uid = true,
-            .uid = bytes_text (one->uid),
-            .has_summary = true,
-            .summary = bytes_text (one->summary),
-            .has_description = true,
-            .description = bytes_text (one->description),
-            .arrival = one->arrival,
-            .departure = one->departure,
-            .has_start_ms = one->has_start_ms,
-            .start_ms = one->start_ms,
-            .has_end_ms = one->has_end_ms,
-            .end_ms = one->end_ms,
-            .has_start_minute = one->has_start_minute,
-            .start_minute = one->start_minute,
-            .has_end_minute = one->has_end_minute,
-            .end_minute = one->end_minute,
-            .has_tentative = one->tentative,
-            .tentative = one->tentative};
-    }
-    const struct calls_person worker = {"worker", {manor->provider, PRINCIPAL_KIND_API_KEY, ROLE_OPERATOR}};
-    (void) laws_must (manor->world, &worker, METHOD_NUMBER_CALENDAR_SYNC, &sync);
-}
-
-static void connect_portal (struct story *story, struct manor_portal *portal)
-{
-    struct manor *manor = &story->manor;
-    enum manor_offer offer = draw_offer (story);
-    char url[40];
-    offer = offer >= HOUR ? DAY : offer;
-    *portal = (struct manor_portal){calls_new_id (manor->world, id_hash (&manor->provider)), offer, true};
-    (void) snprintf (url, sizeof url, "https://portal.test/%u", ++story->events);
-    (void) laws_must (manor->world, manor->owner, METHOD_NUMBER_CALENDAR_ADD,
-        &(struct calendar_add_request){.calendar = portal->calendar,
-            .provider = manor->provider,
-            .name = BYTES_LITERAL ("Portal"),
-            .has_offer = true,
-            .offer = manor->offers[offer],
-            .has_unit = offer == DOUBLE && draw (manor, 2) == 0,
-            .unit = draw (manor, 2) == 0 ? BYTES_LITERAL ("1") : BYTES_LITERAL ("2"),
-            .has_url = true,
-            .url = bytes_text (url),
-            .has_key = true,
-            .key = BYTES_LITERAL (MANOR_KEY)});
-    fetch (manor, portal);
-}
-
-/* A portal knows nothing of the others. It sells a listing of one room once, and others twice. */
-static bool has_room (const struct manor *manor, const struct manor_portal *portal, const struct manor_event *event)
-{
-    const struct calendar_reply *shown = laws_must (manor->world, manor->owner, METHOD_NUMBER_CALENDAR_GET,
-        &(struct calendar_request){.calendar = portal->calendar});
-    const int64_t margin = event->is_timed ? 48 : 0;
-    int others = 0;
-    for (const struct manor_event *other = portal->events; other < portal->events + MANOR_EVENTS; other++)
-        others += other != event && other->meaning != NO_EVENT && other->first < event->end + margin &&
-                  event->first < other->end + margin;
-    return others < (shown->calendar.has_unit || portal->offer == SINGLE || portal->offer >= SUITE ? 1 : 2);
-}
-
-/* An event goes, is confirmed, gets other dates, or is replaced by another guest's. One that has begun stays. */
-static void change_feed (struct story *story, struct manor_portal *portal)
-{
-    struct manor *manor = &story->manor;
-    struct manor_event *event = &portal->events[draw (manor, MANOR_EVENTS)];
-    const struct manor_event old = *event;
-    const int64_t choice = draw (manor, 6), day = manor_today (manor) + 1 + draw (manor, MANOR_NIGHTS - 1);
-    const int64_t now = old.is_timed ? manor_hour (manor) + 24 : manor_today (manor);
-    const bool is_timed = portal->offer == DAY,
-               is_over = old.meaning == NO_EVENT || old.end + (is_timed ? 72 : 0) <= now;
-    if (!is_over && old.first <= now) {
-        fetch (manor, portal);
-        return;
-    }
-    if (!is_over && choice < 2) {
-        event->meaning = old.meaning == TENTATIVE && choice == 0 ? RESERVED : NO_EVENT;
-    } else {
-        if (is_over || choice < 4) {
-            event->meaning = NO_EVENT;
-            if (!is_upgraded (manor)) /* cluster version 5 would leave the old note on the booking */
-                fetch (manor, portal);
-            *event =
-                (struct manor_event){draw (manor, 2) == 0 ? RESERVED : RESERVED + draw (manor, 3), ++story->events};
-        }
-        event->is_timed = is_timed;
-        event->style = (unsigned) draw (manor, 3);
-        event->first = is_timed ? 24 * day + draw (manor, 24) - manor->offset_h : day;
-        event->end = event->first + 1 + draw (manor, is_timed ? 6 : 3);
-        if (!has_room (manor, portal, event))
-            event->meaning = NO_EVENT;
-    }
-    fetch (manor, portal);
-}
-
-static void portal_step (struct story *story)
-{
-    struct manor *manor = &story->manor;
-    struct manor_portal *portal = &manor->portals[draw (manor, MANOR_PORTALS)];
-    if (id_is_zero (&portal->calendar)) {
-        connect_portal (story, portal);
-    } else if (portal->is_connected && draw (manor, 40) == 0 && is_upgraded (manor)) {
-        const struct calendar_reply *shown = laws_must (manor->world, manor->owner, METHOD_NUMBER_CALENDAR_GET,
-            &(struct calendar_request){.calendar = portal->calendar});
-        (void) laws_must (manor->world, manor->owner, METHOD_NUMBER_CALENDAR_REMOVE,
-            &(struct calendar_request){.calendar = portal->calendar});
-        portal->is_connected = false;
-        for (struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++)
-            if (event->meaning != RESERVED || shown->calendar.conflicts > 0) /* booked events keep their times */
-                event->meaning = NO_EVENT;
-    } else if (portal->is_connected) {
-        change_feed (story, portal);
-    }
 }
 
 /* ---- the desk */
@@ -266,18 +125,18 @@ static struct reserve_item draw_item (const struct story *story)
 {
     const struct manor *manor = &story->manor;
     const enum manor_offer offer = draw_offer (story);
-    const int64_t day = manor_today (manor) + draw (manor, MANOR_NIGHTS);
-    const int64_t first = offer >= FOUR   ? manor_hour (manor) + draw (manor, 4)
-                          : offer == HOUR ? 24 * day + draw (manor, 24)
+    const int64_t day = manor_today (manor) + manor_draw (manor, MANOR_NIGHTS);
+    const int64_t first = offer >= FOUR   ? manor_hour (manor) + manor_draw (manor, 4)
+                          : offer == HOUR ? 24 * day + manor_draw (manor, 24)
                                           : day;
     return (struct reserve_item){.offer = manor->offers[offer],
         .first = (uint64_t) first,
         .has_count = true,
-        .count = 1 + (uint64_t) draw (manor, offer == DAY    ? 1
-                                             : offer >= FOUR ? 2
-                                                             : 3),
+        .count = 1 + (uint64_t) manor_draw (manor, offer == DAY    ? 1
+                                                   : offer >= FOUR ? 2
+                                                                   : 3),
         .has_people = offer >= FOUR,
-        .people = offer == FOUR  ? 3 + 2 * (uint64_t) draw (manor, 2)
+        .people = offer == FOUR  ? 3 + 2 * (uint64_t) manor_draw (manor, 2)
                   : offer == TWO ? 2
                                  : 0};
 }
@@ -288,9 +147,9 @@ static void sell (struct story *story)
     struct reserve_item items[] = {draw_item (story), draw_item (story)};
     (void) manor_send (manor, METHOD_NUMBER_RESERVE_CREATE,
         &(struct reserve_create_request){.reservation = calls_new_id (manor->world, id_hash (&manor->provider)),
-            .mode = draw (manor, 6) == 0 ? RESERVE_MODE_WAITLIST : RESERVE_MODE_BOOK,
+            .mode = manor_draw (manor, 6) == 0 ? RESERVE_MODE_WAITLIST : RESERVE_MODE_BOOK,
             .items = items,
-            .items_count = draw (manor, 5) == 0 && !id_equal (&items[0].offer, &items[1].offer) ? 2 : 1,
+            .items_count = manor_draw (manor, 5) == 0 && !id_equal (&items[0].offer, &items[1].offer) ? 2 : 1,
             .has_customer = true,
             .customer = calls_new_id (manor->world, 0)});
 }
@@ -307,10 +166,10 @@ static void change_booking (struct story *story)
 {
     static const char *const rooms[] = {"1", "2", "3"};
     struct manor *manor = &story->manor;
-    const struct reservation *booked = &manor->bookings[draw (manor, (int64_t) manor->count)];
+    const struct reservation *booked = &manor->bookings[manor_draw (manor, (int64_t) manor->count)];
     const struct id *id = &booked->reservation;
     struct reserve_item item = draw_item (story);
-    const int64_t choice = draw (manor, 10);
+    const int64_t choice = manor_draw (manor, 10);
     if (booked->stage == RESERVE_STAGE_HELD)
         (void) manor_send (manor, METHOD_NUMBER_RESERVE_CONFIRM, &(struct reserve_confirm_request){.reservation = *id});
     else if (booked->stage == RESERVE_STAGE_CANCELLED && !booked->has_calendar)
@@ -329,12 +188,12 @@ static void change_booking (struct story *story)
     else
         (void) manor_send (manor, METHOD_NUMBER_UNITS_ASSIGN,
             &(struct units_assign_request){.reservation = *id,
-                .units = (struct bytes[]){bytes_text (rooms[draw (manor, 3)])},
+                .units = (struct bytes[]){bytes_text (rooms[manor_draw (manor, 3)])},
                 .units_count = 1,
                 .has_stay = true,
                 .stay = 1,
                 .has_lock = true,
-                .lock = draw (manor, 2) == 0});
+                .lock = manor_draw (manor, 2) == 0});
 }
 
 static void walk_in (struct story *story)
@@ -351,9 +210,9 @@ static void walk_in (struct story *story)
 
 static void block_room (struct manor *manor)
 {
-    const struct bytes unit = draw (manor, 2) == 0 ? BYTES_LITERAL ("1") : BYTES_LITERAL ("2");
-    const uint64_t night = (uint64_t) (manor_today (manor) + draw (manor, MANOR_NIGHTS));
-    if (draw (manor, 2) == 0)
+    const struct bytes unit = manor_draw (manor, 2) == 0 ? BYTES_LITERAL ("1") : BYTES_LITERAL ("2");
+    const uint64_t night = (uint64_t) (manor_today (manor) + manor_draw (manor, MANOR_NIGHTS));
+    if (manor_draw (manor, 2) == 0)
         (void) manor_send (manor, METHOD_NUMBER_UNITS_UNBLOCK,
             &(struct units_unblock_request){.offer = manor->offers[DOUBLE], .unit = unit, .bucket = night});
     else
@@ -362,17 +221,45 @@ static void block_room (struct manor *manor)
                 .offer = manor->offers[DOUBLE], .unit = unit, .first = night, .reason = BYTES_LITERAL ("Repair")});
 }
 
+/* ---- changes of the set-up */
+
+static void switch_overbooking (struct manor *manor)
+{
+    if (!manor->has_wing && manor_send (manor, METHOD_NUMBER_CATALOG_PATCH_OFFER,
+                                &(struct patch_offer_request){.offer = manor->offers[DOUBLE],
+                                    .has_policy = true,
+                                    .policy = {.has_overbooking = true, .overbooking = !manor->overbooking}}) != NULL)
+        manor->overbooking = !manor->overbooking;
+}
+
+static void change_set_up (struct manor *manor)
+{
+    struct manor_portal *portal = &manor->portals[manor_draw (manor, MANOR_PORTALS)];
+    const int64_t choice = manor_draw (manor, 3);
+    const struct manor before = *manor;
+    if (choice == 0)
+        set_zone (manor, manor->offset_h + (manor->offset_h > 0 ? -1 : 1) * (1 + manor_draw (manor, 3)));
+    else if (choice == 1)
+        switch_overbooking (manor);
+    else if (portal->is_connected)
+        manor_reconnect (manor, portal);
+    manor_read_bookings (manor);
+    manor_check_kept (manor, &before);
+    if (choice == 0) /* another day may be today now */
+        manor_fetch_all (manor);
+}
+
 /* ---- the story */
 
 /* Returns whether it was no portal's. */
 static bool step (struct story *story)
 {
     struct manor *manor = &story->manor;
-    const int64_t choice = draw (manor, 40);
+    const int64_t choice = manor_draw (manor, 40);
     const bool has_tables = story->area == areas[3];
     story->has_warned = false;
     if (choice < (has_tables ? 4 : 14)) {
-        portal_step (story);
+        manor_portal_step (manor, draw_offer (story));
         return false;
     }
     if (choice < 8)
@@ -384,7 +271,7 @@ static bool step (struct story *story)
     else if (choice < 37)
         block_room (manor);
     else
-        manor->world->now_ms += HOUR_MS * (uint64_t) (has_tables ? 1 : 1 + draw (manor, 16));
+        manor->world->now_ms += HOUR_MS * (uint64_t) (has_tables ? 1 : 1 + manor_draw (manor, 16));
     return true;
 }
 
@@ -392,9 +279,7 @@ static bool step (struct story *story)
 static void upgrade (struct manor *manor)
 {
     manor_check_upgrade (manor);
-    for (const struct manor_portal *portal = manor->portals; portal < manor->portals + MANOR_PORTALS; portal++)
-        if (portal->is_connected)
-            fetch (manor, portal);
+    manor_fetch_all (manor);
 }
 
 void manor_story (struct calls_world *world, uint64_t steps)
@@ -403,28 +288,32 @@ void manor_story (struct calls_world *world, uint64_t steps)
         "manor", {calls_new_id (world, 0), PRINCIPAL_KIND_USER, ROLE_CUSTOMER | ROLE_STAFF}};
     struct story story = {{world, &owner}, areas[calls_below (world, CALLS_COUNT (areas) + 2) % CALLS_COUNT (areas)]};
     struct manor *manor = &story.manor;
-    const uint64_t upgrade_step = calls_below (world, steps / 2 + 1);
+    const uint64_t upgrade_step = 1 + calls_below (world, UPGRADE_STEP_MAX + 1);
     open_manor (&story);
-    for (calls_position.step = 0; calls_position.step < steps; calls_position.step++, world->now_ms++) {
+    for (calls_position.step = 1; calls_position.step <= steps; calls_position.step++, world->now_ms++) {
         arena_reset (&world->step_arena);
         calls_background (&world->shards[1]);
         manor_read_bookings (manor);
-        if (calls_position.step == upgrade_step && !is_upgraded (manor)) {
+        if (calls_position.step == upgrade_step && !manor_is_upgraded (manor)) {
             upgrade (manor);
+            continue;
+        }
+        if (manor_is_upgraded (manor) && manor_draw (manor, 25) == 0) {
+            change_set_up (manor);
             continue;
         }
         const struct manor before = *manor;
         const bool is_direct = step (&story);
-        if (!is_upgraded (manor))
+        if (!manor_is_upgraded (manor))
             continue; /* cluster version 5 breaks these laws */
         calls_background (&world->shards[1]);
         manor_read_bookings (manor);
         manor_check_sales (manor, &before, is_direct);
         manor_check_parties (manor, &before, story.has_warned);
-        const struct manor_portal *portal = &manor->portals[draw (manor, 2 * MANOR_PORTALS) % MANOR_PORTALS];
-        if (portal->is_connected && draw (manor, 3) == 0)
+        const struct manor_portal *portal = &manor->portals[manor_draw (manor, 2 * MANOR_PORTALS) % MANOR_PORTALS];
+        if (portal->is_connected && manor_draw (manor, 3) == 0)
             manor_check_export (manor, portal);
-        if (draw (manor, 3) == 0)
+        if (manor_draw (manor, 3) == 0)
             manor_check_conflicts (manor);
     }
 }
