@@ -296,6 +296,53 @@ static void test_services_alias__a_confirmation_outlasts_a_mail_outage (void **s
     confirm_address (60 * HOUR_MS);
 }
 
+static void lose_session (void)
+{
+    struct register_request account = {.login = IDA, .password = AUTH_NO_SECRET};
+    assert_int_equal (call (METHOD_NUMBER_AUTH_REGISTER, &account, BYTES_LITERAL (HASH)), STATUS_OK);
+    save_address ("ida@example.com");
+    w->now_ms += 2 * HOUR_MS;
+    save_address ("thief@example.com");
+    confirm_address (0);
+}
+
+static void test_services_alias__the_former_address_takes_the_place_of_one_that_waits (void **state)
+{
+    (void) state;
+    lose_session ();
+    save_address ("ida@example.com");
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("ida@example.com"));
+}
+
+static void test_services_alias__an_administrator_removes_an_address_that_waits (void **state)
+{
+    (void) state;
+    struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("new@example.com")}};
+    struct get_profile_reply profile;
+    lose_session ();
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    world_reply (w, &get_profile_reply_type, &profile);
+    assert_false (profile.has_confirmed_email);
+    assert_true (link_goes_to ("new@example.com"));
+}
+
+static void test_services_alias__the_password_confirms_after_a_session_and_during_a_reset_mail (void **state)
+{
+    (void) state;
+    uint8_t verdict[9] = {1, [8] = 3};
+    struct change_email_request change = {IDA, AUTH_NO_SECRET, {BYTES_LITERAL ("new@example.com"), AUTH_NO_SECRET}};
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (2), STATUS_OK);
+    save_address ("new@example.com");
+    assert_true (link_goes_to ("ida@example.com"));
+    confirm_address (0);
+    assert_int_equal (call (METHOD_NUMBER_AUTH_CHANGE_EMAIL, &change, bytes_of (verdict, sizeof verdict)), STATUS_OK);
+    assert_true (link_goes_to ("new@example.com"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
 int main (void)
@@ -312,6 +359,9 @@ int main (void)
         TEST (a_new_password_removes_an_address_that_a_session_has_just_confirmed),
         TEST (a_session_without_a_password_redirects_no_link),
         TEST (a_confirmation_outlasts_a_mail_outage),
+        TEST (the_former_address_takes_the_place_of_one_that_waits),
+        TEST (an_administrator_removes_an_address_that_waits),
+        TEST (the_password_confirms_after_a_session_and_during_a_reset_mail),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

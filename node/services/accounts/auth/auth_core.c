@@ -149,7 +149,10 @@ bool auth_check_verdict (struct service_call *call, struct bytes login, struct u
     bool known = auth_load_user (call, normalised, user);
     if (call->damaged)
         return false;
-    if (bytes_get_u64 (call->prepared.data + 1) != (known ? user->version : AUTH_NOBODY_VERSION)) {
+    uint64_t version = bytes_get_u64 (call->prepared.data + 1);
+    /* Anybody can ask for a reset link, so that must not fail a login which is under way. */
+    version += known && user->mail_reset.has_issued_version && user->mail_reset.issued_version == version + 1;
+    if (version != (known ? user->version : AUTH_NOBODY_VERSION)) {
         service_refuse (call, STATUS_ABORTED, "CREDENTIALS_CHANGED",
             "the password was changed meanwhile; try again with the present one", NULL);
         return false;
@@ -160,7 +163,7 @@ bool auth_check_verdict (struct service_call *call, struct bytes login, struct u
             "the login or the password is wrong; check both and try again", NULL);
         return false;
     }
-    maitre_assert (bytes_get_u64 (call->prepared.data + 1) == user->version);
+    maitre_assert (version == user->version);
     return auth_check_unlocked (call, user);
 }
 

@@ -8,6 +8,7 @@
  *   4. A link outlasts the limit on requests, so whoever uses up an account's requests leaves its owner a valid link.
  *   5. An address that the user has changed gets no link for ADDRESS_WAIT_MS: a stolen session is not a password.
  *      If the password changes during that wait, the address never gets one: a thief may have entered it.
+ *      An administrator's address, or the former one, also takes its place and its confirmation.
  *   6. From cluster version 5 on, links go to the login address if there is one. Only the password or an administrator
  *      replaces that. An account without a password cannot redirect its links at all.
  *   7. From version 6 on, the address that an administrator put in its place is no easier to replace.
@@ -66,14 +67,33 @@ bool auth_may_reset_by_mail (const struct service_call *call, const struct user_
            call->time_ms >= user->mail_reset.address_from_ms;
 }
 
-static void redirect_links (struct service_call *call, struct user_record *user)
+static bool is_waiting (const struct service_call *call, const struct mail_reset *reset)
+{
+    return call->time_ms < reset->address_from_ms && reset->address_from_ms != NEVER_MS;
+}
+
+/* Only a session can have confirmed it, because the password ends the wait. */
+static void drop_waiting_address (const struct service_call *call, struct user_record *user)
+{
+    user->mail_reset.address_from_ms = NEVER_MS;
+    user->mail_reset.has_former_digest = false;
+    if (mails_confirmed (call, user))
+        user->has_confirmed_email = user->has_login_email = false;
+}
+
+static void redirect_links (struct service_call *call, struct user_record *user, bool is_former)
 {
     struct mail_reset *reset = &user->mail_reset;
     bool has_password = user->hash.len > 0;
-    bool trusted = (call->principal.roles & ROLE_ADMIN) != 0 ||
+    bool trusted = is_former || (call->principal.roles & ROLE_ADMIN) != 0 ||
                    (has_password && call->time_ms < user->created_ms + NEW_ACCOUNT_MS);
     if (call->rules >= RULES_5 && !trusted && auth_may_reset_by_mail (call, user))
         auth_mail_notify_former (call, user, contact_of (call, user).email);
+    if (call->rules >= RULES_6 && !is_waiting (call, reset)) {
+        reset->has_former_digest = !trusted && auth_may_reset_by_mail (call, user);
+        reset->former_digest =
+            reset->has_former_digest ? auth_digest (call, contact_of (call, user).email) : reset->former_digest;
+    }
     if (reset->mailed)
         auth_forget_code (user);
     reset->has_open = reset->open = reset->has_override_email = false;
@@ -93,8 +113,12 @@ void auth_address_changes (struct service_call *call, struct user_record *user, 
         reset->has_override_email = !bytes_equal (email, reset->override_email);
         return;
     }
+    const bool is_former =
+        is_waiting (call, reset) && email.len > 0 && bytes_equal (reset->former_digest, auth_digest (call, email));
+    if (is_former || (is_waiting (call, reset) && !is_own && !is_confirmed))
+        drop_waiting_address (call, user);
     if (!mails_confirmed (call, user) || !is_own || (is_confirmed && user->mail_reset.address_from_ms == NEVER_MS))
-        redirect_links (call, user);
+        redirect_links (call, user, is_former);
     if (mails_confirmed (call, user) && !is_own && !is_confirmed)
         user->has_mail_reset = user->mail_reset.has_address_from_ms = true; /* is_overridden */
 }
@@ -116,7 +140,8 @@ void auth_address_confirm (struct service_call *call, struct user_record *user, 
     else if (call->rules >= RULES_5 && reset->address_from_ms == NEVER_MS &&
              user->hash.len > 0) /* no session outlasts a new password */
         reset->address_from_ms = call->time_ms + ADDRESS_WAIT_MS;
-    user->confirmation.open = false;
+    user->confirmation.open = user->has_login_email; /* the password can still make it the login address */
+    user->confirmation.has_digest = user->confirmation.has_digest && !user->confirmation.open;
     user->has_confirmed_email = true;
     user->confirmed_email = user->profile.email;
 }
@@ -125,11 +150,8 @@ void auth_password_changes (struct service_call *call, struct user_record *user)
 {
     auth_mail_notify (call, AUTH_MAIL_PASSWORD, user);
     auth_forget_code (user);
-    if (call->time_ms >= user->mail_reset.address_from_ms || user->mail_reset.address_from_ms == NEVER_MS)
-        return;
-    user->mail_reset.address_from_ms = NEVER_MS;
-    if (mails_confirmed (call, user)) /* by a session alone, or the wait would have ended */
-        user->has_confirmed_email = user->has_login_email = false;
+    if (is_waiting (call, &user->mail_reset))
+        drop_waiting_address (call, user);
 }
 
 /* ---- ForgotPassword */
@@ -236,6 +258,8 @@ void auth_issue_reset_apply (struct service_call *call)
     user.code_hash = call->prepared;
     user.code_until_ms = call->time_ms + LINK_TTL_MS;
     user.version++; /* a verdict about an earlier code no longer counts */
+    user.mail_reset.has_issued_version = call->rules >= RULES_6;
+    user.mail_reset.issued_version = user.version;
     auth_store_user (call, &user);
     struct contact contact = contact_of (call, &user);
     struct issue_reset_reply reply = {.login = user.login,
