@@ -280,9 +280,36 @@ static void test_kept__an_offer_that_may_replace_another_names_its_bookings (voi
     const char *reference = book_reference (&flat, TUESDAY);
     assert_false (warns_of (put_flat ("Attic", &other), reference));
     assert_true (warns_of (put_flat ("Flat", &other), reference));
-    assert_ok (
-        world_call (w, METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, &admin, &(struct archive_offer_request){.offer = flat}));
+    assert_true (warns_of (
+        world_call (w, METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, &admin, &(struct archive_offer_request){.offer = flat}),
+        reference));
     assert_true (warns_of (put_flat ("Garden flat", &other), reference));
+}
+
+static void test_kept__an_offer_that_may_replace_another_names_its_portal (void **state)
+{
+    (void) state;
+    struct id flat, other;
+    assert_ok (put_flat ("Flat", &flat));
+    const struct id listing = connect_portal (&flat, NULL);
+    (void) IMPORT (&listing, event ("x", CLOSED, 1, 121));
+    assert_true (warns_of (put_flat ("Flat", &other), "portal"));
+}
+
+static void test_kept__two_undone_check_outs_do_not_share_a_room (void **state)
+{
+    (void) state;
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (add_units (&rooms, "A"));
+    go_to (TUESDAY, 15);
+    const struct id old = book (&alice, &rooms, TUESDAY, 1), next = book (&bob, &rooms, TUESDAY + 1, 2);
+    assert_ok (attend (CHECK_IN, &desk, &old));
+    go_to (TUESDAY + 1, 15);
+    assert_ok (attend (CHECK_OUT, &desk, &old));
+    assert_ok (attend (CHECK_IN, &desk, &next));
+    assert_ok (attend (CHECK_OUT, &desk, &next));
+    assert_ok (attend (METHOD_NUMBER_RESERVE_UNDO, &desk, &old));
+    assert_int_equal (attend (METHOD_NUMBER_RESERVE_UNDO, &desk, &next), REFUSED);
 }
 
 int main (void)
@@ -304,6 +331,8 @@ int main (void)
         TEST (test_kept__a_party_that_comes_after_its_time_does_not_join_the_next),
         TEST (test_kept__a_new_zone_names_the_bookings_that_it_shifts),
         TEST (test_kept__an_offer_that_may_replace_another_names_its_bookings),
+        TEST (test_kept__an_offer_that_may_replace_another_names_its_portal),
+        TEST (test_kept__two_undone_check_outs_do_not_share_a_room),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

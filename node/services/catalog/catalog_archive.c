@@ -32,7 +32,8 @@ static void set_archived (struct service_call *call, bool archived)
         catalog_offer_touch (call, &offer);
         catalog_offer_store (call, &offer);
     }
-    catalog_answer (call, &offer.offer, offer.version);
+    catalog_answer_warning (call, &offer.offer, offer.version,
+        archived && call->rules >= RULES_6 ? catalog_sales_of_archived (call, &offer) : NULL);
 }
 
 void catalog_archive_offer_apply (struct service_call *call)

@@ -1,6 +1,7 @@
 /* What a change of the set-up does to sales: they keep what they took, or the refusal names them. */
 #include "node/services/base/amount.h"
 #include "node/services/base/rights.h"
+#include "node/services/base/rows.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/catalog_use.h"
@@ -121,6 +122,15 @@ static bool shares_calendar (const struct offer *a, const struct offer *b)
     return shares;
 }
 
+static bool is_listed (struct service_call *call, const struct id *provider, const struct id *offer)
+{
+    struct bytes listed;
+    for (struct key at = {.len = 0}; rows_next (call->state, key_entity (TABLE_PROVIDER_CALENDAR, provider), &at);)
+        if (state_get (call->state, key_of (&at), &listed) && bytes_equal (listed, id_bytes (offer)))
+            return true;
+    return false;
+}
+
 /* An offer may be replaced if it is archived, or has the same name. One sign is enough to ask once; with both, the
  * warning stays on the offer. */
 static enum service_row find_twin (struct service_call *call, void *argument, const struct id *id)
@@ -133,7 +143,8 @@ static enum service_row find_twin (struct service_call *call, void *argument, co
         id_equal (id, &twin->offer->offer) || !catalog_offer_load (call, id, &other) ||
         shares_calendar (twin->offer, &other))
         return SERVICE_ROW_SKIPPED;
-    if ((bytes_equal (other.name, twin->offer->name) || (is_archived && twin->is_new)) && !counter_is_idle (call, id))
+    if ((bytes_equal (other.name, twin->offer->name) || (is_archived && twin->is_new)) &&
+        (!counter_is_idle (call, id) || (head.features & OFFER_HAS_CLAIMS) != 0))
         twin->found[twin->count++] = *id;
     return twin->count == TWINS_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
@@ -153,23 +164,54 @@ static enum service_row add_coming_sale (struct service_call *call, void *argume
     return twin->blame.count > NAMED_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
+/* NULL if the offers that were found have no coming booking and no portal. */
+static const char *warn_of_resale (struct service_call *call, struct twin *twin, const char *warning)
+{
+    struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = add_coming_sale, .argument = twin};
+    bool has_portal = false;
+    twin->blame.provider = twin->offer->provider;
+    for (size_t i = 0; i < twin->count; i++)
+        has_portal = has_portal || is_listed (call, &twin->offer->provider, &twin->found[i]);
+    if (twin->count > 0)
+        reserve_walk_days (
+            call, &walk, &twin->offer->provider, amount_less (call->time_ms / 1000 / ZONE_DAY_S, 1), DAY_NUMBER_MAX);
+    if (twin->blame.count == 0 && !has_portal)
+        return NULL;
+    return catalog_name_sold (call,
+        service_text (call, warning, has_portal ? " or its portal" : "", " has sold, unless both take one resource",
+            NULL, NULL, NULL),
+        twin->blame);
+}
+
 const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer, bool is_new)
 {
     const struct key offers = key_entity (TABLE_PROVIDER_OFFER, &offer->provider);
-    struct twin twin = {offer, is_new, .blame.provider = offer->provider};
-    struct reserve_walk walk = {
-        .page = &(struct service_page){.limit = 1}, .visit = add_coming_sale, .argument = &twin};
+    struct twin twin = {offer, is_new};
     if (zone_bucket_s (offer->bucket_kind, offer->slot_minutes) == 0 || offer->has_archived)
         return NULL;
-    (void) service_list (call, walk.page, &offers, true, find_twin, &twin);
-    if (twin.count > 0)
-        reserve_walk_days (
-            call, &walk, &offer->provider, amount_less (call->time_ms / 1000 / ZONE_DAY_S, 1), DAY_NUMBER_MAX);
-    if (twin.blame.count == 0)
-        return NULL;
-    return catalog_name_sold (call,
-        "if this offer replaces another, it can sell again what that one has sold, unless both take one resource",
-        twin.blame);
+    (void) service_list (call, &(struct service_page){.limit = 1}, &offers, true, find_twin, &twin);
+    return warn_of_resale (call, &twin, "if this offer replaces another, it can sell again what that one");
+}
+
+static enum service_row find_successor (struct service_call *call, void *argument, const struct id *id)
+{
+    struct twin *twin = argument;
+    struct offer other;
+    if (id_equal (id, &twin->offer->offer) || offer_head_of (call, id).kind != twin->offer->kind ||
+        !catalog_offer_load (call, id, &other) || other.has_archived ||
+        id_time_ms (id) < id_time_ms (&twin->offer->offer) || shares_calendar (twin->offer, &other))
+        return SERVICE_ROW_SKIPPED;
+    twin->count = 1;
+    return SERVICE_ROW_FULL;
+}
+
+const char *catalog_sales_of_archived (struct service_call *call, const struct offer *offer)
+{
+    const struct key offers = key_entity (TABLE_PROVIDER_OFFER, &offer->provider);
+    struct twin twin = {offer, .found = {offer->offer}};
+    if (zone_bucket_s (offer->bucket_kind, offer->slot_minutes) > 0)
+        (void) service_list (call, &(struct service_page){.limit = 1}, &offers, true, find_successor, &twin);
+    return warn_of_resale (call, &twin, "if a newer offer replaces this one, it can sell again what this one");
 }
 
 /* ---- keeping them */

@@ -233,7 +233,7 @@ static bool has_other_guest (struct units_board *board, const struct id *reserva
     return found;
 }
 
-/* Whether the guests of this stay are back in its room, although it has no night left. They are not if the reservation
+/* Whether the guests of this stay are back in its room. They are not if the reservation
  * went on in other rooms of the provider. */
 static bool returns (struct units_change *change, const struct units_edit *edit, const struct unit_stay *stay)
 {
@@ -246,6 +246,8 @@ static bool returns (struct units_change *change, const struct units_edit *edit,
     if (board == NULL || board->head.bucket_kind != BUCKET_KIND_NIGHT)
         return false;
     units_board_time (board);
+    if (stay->end > board->now)
+        return stay->begin <= board->now;
     for (size_t i = 0; i < edit->after.stays_count; i++) {
         struct offer_head head;
         if (edit->after.stays[i].end > stay->end &&
@@ -253,10 +255,9 @@ static bool returns (struct units_change *change, const struct units_edit *edit,
             head.bucket_kind == BUCKET_KIND_NIGHT && id_equal (&head.provider, &board->head.provider))
             return false;
     }
-    return stay->end <= board->now;
+    return true;
 }
 
-/* A stay that has nights left needs no such check, because it takes its room for them. */
 static void check_returns (struct units_change *change, const struct units_edit *edit)
 {
     for (size_t i = 0; i < edit->after.stays_count && change->problem.verdict == UNITS_FITS; i++) {

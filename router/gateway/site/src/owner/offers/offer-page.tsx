@@ -9,6 +9,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Linked } from "@/ui/linked";
 import { Loaded, NotFound } from "@/ui/page";
+import { toastReply } from "@/ui/toast";
 import { capitalised } from "../parts/nouns";
 import { SettingsPage } from "../settings/frame";
 import { OfferTabs } from "./offer-tabs";
@@ -18,7 +19,7 @@ function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
   const archive = async () => {
     const text = t("Guests can no longer book it. Existing bookings stay, and you can restore it later.");
     if (await confirm({ title: t("Archive {name}?", { name }), text, button: t("Archive it"), danger: true }))
-      await write("post", "/v1/offers/{id}/archive", { id }, {});
+      toastReply(await write("post", "/v1/offers/{id}/archive", { id }, {}));
   };
   const setState = () => write("put", "/v1/offers/{id}/state", { id }, { state: state === "open" ? "paused" : "open" });
   if (archived)
