@@ -444,31 +444,6 @@ static void test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_gues
     SOLD_OUT (rooms, today + 1);
 }
 
-static void test_claims__a_portal_frees_no_night_of_a_guest_from_a_spreadsheet (void **state)
-{
-    (void) state;
-    const struct id rooms = inn ("A");
-    struct reserve_item item = world_item (&rooms, today + 1, 2, 1);
-    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &desk,
-        &(struct reserve_create_request){.reservation = world_id (w),
-            .mode = RESERVE_MODE_BOOK,
-            .items = &item,
-            .items_count = 1,
-            .has_imported = true,
-            .imported = true,
-            .has_contact = true,
-            .contact = {.has_name = true, .name = BYTES_LITERAL ("Ann Daly")}}));
-    const struct id listing = connect_portal (&rooms, NULL);
-    assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 3)), 0, 0, 0, 0);
-    assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 4)), 0, 1, 0, 0);
-    assert_changes (IMPORT (&listing, event ("x", BOOKED, 6, 8)), 0, 0, 0, 1);
-    assert_string_equal (free_nights (&rooms), "1000110011");
-    assert_string_equal (exported (&listing), "R1-4");
-    assert_changes (import (&listing, NULL, 0), 0, 0, 0, 1);
-    assert_int_equal (only_conflict ().kind, CALENDAR_CONFLICT_KIND_NOT_CANCELLED);
-    assert_string_equal (free_nights (&rooms), "1000111111");
-}
-
 static void test_claims__a_type_is_closed_where_the_portal_has_only_some_of_its_guests (void **state)
 {
     (void) state;
@@ -493,23 +468,6 @@ static void test_claims__the_overbooking_does_not_use_up_blocks (void **state)
     }
 }
 
-static void test_claims__a_new_connection_recognises_each_guest (void **state)
-{
-    (void) state;
-    const struct id rooms = inn ("AB"), first = connect_portal (&rooms, NULL);
-    (void) IMPORT (&first, event ("ann@one.test", BOOKED, 1, 3), event ("eve@one.test", BOOKED, 5, 6));
-    const struct id ann = booking_from (1);
-    assert_ok (move (&desk, &ann, &rooms, today + 1, 3));
-    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){first}));
-    const struct id second = connect_portal (&rooms, NULL);
-    struct portal_event feed[] = {event ("bob@one.test", BOOKED, 1, 3), event ("ann@one.test", BOOKED, 1, 3),
-        event ("eve@one.test", BOOKED, 7, 8)};
-    assert_changes (import (&second, feed, 3), 1, 1, 0, 0);
-    assert_changes (import (&second, feed + 1, 2), 0, 0, 1, 0);
-    assert_int_equal (world_reservation (w, &ann).state, RESERVE_STATE_CONFIRMED);
-    assert_string_equal (free_nights (&rooms), "2111222122");
-}
-
 static void test_claims__a_new_zone_moves_no_booking_onto_an_event (void **state)
 {
     (void) state;
@@ -520,6 +478,30 @@ static void test_claims__a_new_zone_moves_no_booking_onto_an_event (void **state
     assert_refused (
         PATCH_CLUB (.has_zone = true, .zone = dubai, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_LOCAL_TIME),
         REFUSED, "RESOURCE_CLASH");
+}
+
+static void test_claims__the_times_of_an_event_count_against_its_own_offer (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
+    struct portal_event party = party_at (BOOKED, TUESDAY, 20, 9);
+    party.departure++;
+    (void) IMPORT (&listing, party);
+    assert_int_equal (world_bucket (w, &hall, TUESDAY + 1).free, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.after_minutes = 180, .day_period = {600, 1080}}));
+    SOLD_OUT (hall, TUESDAY + 1);
+    assert_int_equal (IMPORT (&listing, party, party_at (BOOKED, TUESDAY + 1, 7, 12)).booked, 1);
+    assert_int_equal (listed_conflicts (true), 1);
+}
+
+static void test_claims__a_guest_of_one_night_is_booked_after_midnight (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), first = connect_portal (&rooms, NULL), second = connect_portal (&rooms, NULL);
+    const int night = (int) (TUESDAY - today);
+    w->now_ms = second_at (TUESDAY + 1, 0.25) * 1000;
+    assert_changes (IMPORT (&first, event ("x", BOOKED, night, night + 1)), 1, 0, 0, 0);
+    assert_changes (IMPORT (&second, event ("y", BOOKED, night, night + 1)), 0, 0, 0, 1);
 }
 
 int main (void)
@@ -554,11 +536,11 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_claims__the_upgrade_frees_nothing, setup_version_5, teardown),
         cmocka_unit_test_setup_teardown (
             test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest, setup_version_5, teardown),
-        TEST (test_claims__a_portal_frees_no_night_of_a_guest_from_a_spreadsheet),
         TEST (test_claims__a_type_is_closed_where_the_portal_has_only_some_of_its_guests),
         TEST (test_claims__the_overbooking_does_not_use_up_blocks),
-        TEST (test_claims__a_new_connection_recognises_each_guest),
         TEST (test_claims__a_new_zone_moves_no_booking_onto_an_event),
+        TEST (test_claims__the_times_of_an_event_count_against_its_own_offer),
+        TEST (test_claims__a_guest_of_one_night_is_booked_after_midnight),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

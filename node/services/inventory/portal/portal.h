@@ -98,9 +98,10 @@ struct portal_match {
     bool empty;            /* the feed has no event, and stays or blocks were kept because of that */
     bool has_unknown_zone; /* the times of an event were taken to be in the provider's zone */
     bool overflow;         /* some new stays found no room in the record */
+    bool is_postponed;     /* this log entry was used up by restoring the stays of a removed calendar */
 };
 
-/* Gives the stored stays and blocks the dates of the feed, and marks what changes as pending. It writes nothing, and a
+/* Gives the stored stays and blocks the dates of the feed, and marks what changes as pending. A
  * second run on the same feed changes nothing. */
 struct portal_match portal_match (struct portal *portal, const struct calendar_sync_request *request);
 
@@ -112,11 +113,8 @@ enum portal_identity { PORTAL_OTHER, PORTAL_UNCERTAIN, PORTAL_SAME };
 /* Makes the booking that of the stay. */
 void portal_adopt (struct portal *portal, struct calendar_stay *stay, const struct id *id);
 
-/* When an import ends: leaves the stays' present UIDs on their bookings. */
+/* When an import ends: leaves the stays' present UIDs and dates on their bookings. */
 void portal_adopt_prepare (struct portal *portal);
-
-/* Before any stay of the first fetch is followed. False if it needs another log entry. */
-bool portal_adopt_by_uid (struct portal *portal);
 
 /* For a stay of the first fetch that is about to be booked. Where equal dates may be another guest's, the desk decides. */
 enum portal_identity portal_adopt_by_dates (struct portal *portal, struct calendar_stay *stay, size_t *scanned);

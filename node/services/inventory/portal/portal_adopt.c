@@ -1,5 +1,5 @@
 /* A new calendar takes over the bookings of one that was removed, and those that came from a spreadsheet. */
-#include "node/services/inventory/portal/portal.h"
+#include "node/services/inventory/portal/portal_feed.h"
 
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -8,11 +8,14 @@
 
 #define MARKED_MAX 100 /* bookings that one log entry rewrites */
 
-/* Turns a stay's UID into the `portal_uid` of its booking, and back. The same feed on another room finds nothing. */
-static uint64_t listed_uid (const struct portal *portal, uint64_t uid)
+static struct portal_source source_of (const struct portal *portal, const struct calendar_stay *stay)
 {
     const struct calendar *calendar = &portal->calendar;
-    return uid ^ checksum64 (calendar->has_unit ? calendar->unit_number + 1 : 0, id_bytes (&calendar->offer));
+    return (struct portal_source){.uid = stay->uid,
+        .link = checksum64 (0, calendar->url),
+        .listing = checksum64 (calendar->has_unit ? calendar->unit_number + 1 : 0, id_bytes (&calendar->offer)),
+        .arrival = stay->has_followed ? stay->followed.begin : stay->arrival,
+        .departure = stay->has_followed ? stay->followed.end : stay->departure};
 }
 
 void portal_adopt (struct portal *portal, struct calendar_stay *stay, const struct id *id)
@@ -24,19 +27,20 @@ void portal_adopt (struct portal *portal, struct calendar_stay *stay, const stru
     }
     const struct id former = reservation.calendar;
     const bool had_calendar = reservation.has_calendar;
-    if (!had_calendar && portal->call->rules >= RULES_6 && portal_names_guest (portal, &reservation))
+    const bool is_own = id_equal (&former, &portal->calendar.calendar);
+    if (!is_own && !reservation.has_portal && portal->call->rules >= RULES_6 &&
+        portal_names_guest (portal, &reservation))
         reservation.has_adopted = reservation.adopted = true;
     reservation.has_calendar = true;
     reservation.calendar = portal->calendar.calendar;
-    reservation.has_portal_origin = reservation.has_portal_uid = stay->has_origin;
-    reservation.portal_origin = stay->origin;
-    reservation.portal_uid = listed_uid (portal, stay->uid);
+    reservation.has_portal = portal->call->rules >= RULES_6;
+    reservation.portal = source_of (portal, stay);
     portal->call->for_portal = true;
     reserve_lookup_store (portal->call, &reservation);
     portal->call->for_portal = false;
     stay->has_reservation = true;
     stay->reservation = reservation.reservation;
-    if (had_calendar && !id_equal (&former, &reservation.calendar))
+    if (had_calendar && !is_own)
         portal_claims_drop_times (portal->call, &former, &reservation);
 }
 
@@ -47,8 +51,11 @@ void portal_adopt_prepare (struct portal *portal)
          i++, call->arena->used = mark) {
         struct calendar_stay *stay = &portal->import.stays[i];
         struct reservation booked;
-        if (stay->has_origin && stay->has_reservation && reserve_load (call, &stay->reservation, &booked) &&
-            booked.portal_uid != listed_uid (portal, stay->uid)) {
+        const struct portal_source source = source_of (portal, stay);
+        if (portal->import.converted && portal->calendar.has_url && stay->has_reservation &&
+            reserve_load (call, &stay->reservation, &booked) &&
+            (booked.portal.uid != source.uid || booked.portal.link != source.link ||
+                booked.portal.arrival != source.arrival || booked.portal.departure != source.departure)) {
             portal_adopt (portal, stay, &booked.reservation);
             marked++;
         }
@@ -70,59 +77,77 @@ static bool load_orphan (struct service_call *call, const struct id *id, struct 
     return !old->has_calendar || !service_exists (call, &source);
 }
 
-/* ---- by UID */
+/* ---- the same feed again */
 
-struct reunion {
+struct restoring {
     struct portal *portal;
-    size_t count;
-    struct calendar_stay *stays[MARKED_MAX];
+    const struct portal_feed *feed;
+    struct portal_source own;
+    size_t most;
 };
 
-static bool is_sought (const struct calendar_stay *stay)
-{
-    return is_first (stay) && stay->has_origin && stay->uid != 0 && stay->pending && !stay->has_conflict &&
-           !stay->has_reservation;
-}
-
 /* A UID without a domain may be a mere number, which other feeds have too. */
-static enum service_row find_stay (struct service_call *call, void *argument, const struct id *id)
+static bool is_in_feed (const struct portal_feed *feed, const struct portal_source *source)
 {
-    struct reunion *found = argument;
-    struct calendar_import *import = &found->portal->import;
-    struct reservation old;
-    if (!load_orphan (call, id, &old) || !old.has_portal_uid)
-        return SERVICE_ROW_SKIPPED;
-    const uint64_t uid = listed_uid (found->portal, old.portal_uid);
-    meter_add (import->stays_count / 4);
-    for (struct calendar_stay *stay = import->stays; stay < import->stays + import->stays_count; stay++) {
-        const bool overlaps = range_overlaps ((struct range){stay->arrival, stay->departure},
-            (struct range){old.items->first, reserve_item_end (old.items)});
-        if (stay->uid == uid && is_sought (stay) && (stay->origin != 0 || overlaps)) {
-            stay->has_reservation = true;
-            stay->reservation = *id;
-            found->stays[found->count++] = stay;
-            break;
-        }
-    }
-    return found->count == MARKED_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
+    meter_add (feed->count / 4);
+    for (const struct portal_period *event = feed->periods; event < feed->periods + feed->count; event++)
+        if (event->uid == source->uid && event->has_domain)
+            return true;
+    return false;
 }
 
-bool portal_adopt_by_uid (struct portal *portal)
+static enum service_row restore_stay (struct service_call *call, void *argument, const struct id *id)
+{
+    const struct restoring *work = argument;
+    struct calendar_import *import = &work->portal->import;
+    struct reservation old;
+    if (!load_orphan (call, id, &old) || !old.has_portal || old.portal.listing != work->own.listing ||
+        (old.portal.link != work->own.link && !is_in_feed (work->feed, &old.portal)))
+        return SERVICE_ROW_SKIPPED;
+    import->stays[import->stays_count++] = (struct calendar_stay){.number = ++import->numbers,
+        .uid = old.portal.uid,
+        .arrival = old.portal.arrival,
+        .departure = old.portal.departure,
+        .has_reservation = true,
+        .reservation = *id,
+        .settled = true,
+        .has_unseen = true,
+        .unseen = true};
+    return import->stays_count == work->most ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
+}
+
+/* A feed that has only blocks, or closures, is not worth a search at every fetch. */
+static bool may_have_stay (const struct portal *portal, const struct portal_feed *feed)
+{
+    for (const struct portal_period *event = feed->periods; event < feed->periods + feed->count; event++)
+        if (event->departure > portal->today &&
+            (event->claim == PORTAL_STAY ||
+                (event->claim == PORTAL_TAKEN && event->departure - event->arrival <= PORTAL_STAY_NIGHTS_MAX)))
+            return true;
+    return false;
+}
+
+bool portal_adopt_restore (struct portal *portal, const struct portal_feed *feed)
 {
     struct service_call *call = portal->call;
+    struct calendar_import *import = &portal->import;
+    if (!import->converted ||
+        !(feed->first || import->restoring || (import->numbers == 0 && may_have_stay (portal, feed))))
+        return true;
+    const size_t known = import->stays_count;
+    struct restoring work = {portal, feed, source_of (portal, &(struct calendar_stay){0}), known + MARKED_MAX};
+    struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = restore_stay, .argument = &work};
+    import->stays = service_clone (call, import->stays, known, MARKED_MAX, sizeof *import->stays);
     const size_t mark = call->arena->used;
-    struct reunion found = {portal};
-    struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = find_stay, .argument = &found};
-    bool seeks = false, has_begun = false;
-    for (size_t i = 0; i < portal->import.stays_count; i++) {
-        seeks = seeks || is_sought (&portal->import.stays[i]);
-        has_begun = has_begun || !portal->import.stays[i].pending;
+    reserve_walk_days (call, &walk, &portal->calendar.provider, amount_less (portal->today, 1), DAY_NUMBER_MAX);
+    for (struct calendar_stay *stay = import->stays + known; stay < import->stays + import->stays_count;
+         stay++, call->arena->used = mark) {
+        portal_adopt (portal, stay, &stay->reservation);
+        portal_review_settled (portal, stay);
     }
-    if (seeks && !has_begun)
-        reserve_walk_days (call, &walk, &portal->calendar.provider, amount_less (portal->today, 1), DAY_NUMBER_MAX);
-    for (size_t i = 0; i < found.count; i++, call->arena->used = mark)
-        portal_adopt (portal, found.stays[i], &found.stays[i]->reservation);
-    return found.count < MARKED_MAX;
+    import->has_restoring = import->restoring =
+        import->stays_count == work.most && work.most + MARKED_MAX <= PORTAL_STAYS_MAX;
+    return !import->restoring;
 }
 
 /* ---- by dates */
@@ -161,8 +186,9 @@ static enum service_row find_orphan (struct service_call *call, void *argument, 
         item->first + reserve_item_count (item) != search->stay->departure)
         return SERVICE_ROW_SKIPPED;
     enum portal_identity identity = compare_room (portal, &old);
-    if (identity == PORTAL_SAME && old.has_portal_origin && old.portal_origin != search->stay->origin)
-        identity = PORTAL_UNCERTAIN; /* it came from another portal */
+    const struct portal_source own = source_of (portal, search->stay);
+    if (old.has_portal && old.portal.uid != own.uid && old.portal.link != own.link)
+        identity = PORTAL_OTHER; /* another feed's guest */
     if (identity > search->identity) {
         search->identity = identity;
         search->found = *id;

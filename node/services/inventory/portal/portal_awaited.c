@@ -39,11 +39,13 @@ size_t portal_unbooked (
     return night_set_of (lacking, 2).runs_count;
 }
 
-/* A stay that may be booked here already awaits nothing. */
+/* Before cluster version 6, a stay that may be booked here already awaits nothing. */
 bool portal_is_waiting (const struct portal *portal, const struct calendar_stay *stay)
 {
     return portal->calendar.has_url && !stay->gone && !stay->dismissed &&
-           (stay->has_conflict ? !bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST)) : !stay->settled);
+           (stay->has_conflict
+                   ? portal->import.converted || !bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST))
+                   : !stay->settled);
 }
 
 size_t portal_awaited (const struct portal *portal, struct calendar_nights *awaited)

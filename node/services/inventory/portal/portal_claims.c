@@ -36,7 +36,7 @@ static void add (struct listing *list, enum claim_kind kind, struct calendar_nig
         list->claims.list[list->claims.count++] = claim;
 }
 
-/* No booking is made for last night, nor for the small hours of yesterday's hire, but the guest still has them. */
+/* A booking may lack last night, or the small hours of yesterday's hire, but the guest still has them. */
 static void add_stay (struct listing *list, const struct calendar_stay *stay)
 {
     const struct portal *portal = list->portal;
@@ -45,8 +45,12 @@ static void add_stay (struct listing *list, const struct calendar_stay *stay)
     const bool is_shown = portal->calendar.has_url && !stay->gone && !stay->dismissed;
     struct calendar_nights lacking[2];
     const size_t count = waits || is_timed ? portal_unbooked (portal, stay, lacking) : 0;
+    const size_t first = list->claims.count;
     for (size_t i = 0; waits && i < count; i++)
         add (list, CLAIM_GUEST, lacking[i], is_timed ? seconds : (struct range){0});
+    for (size_t i = first; i < list->claims.count; i++)
+        list->claims.list[i].in_any_unit =
+            stay->has_conflict && bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST));
     if (is_shown && list->tonight < portal->today && stay->arrival < portal->today &&
         stay->departure >= portal->today && !portal_has_night (portal, stay, list->tonight))
         add (list, CLAIM_GUEST, (struct calendar_nights){list->tonight, portal->today}, (struct range){0});

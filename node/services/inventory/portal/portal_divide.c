@@ -139,7 +139,6 @@ static void add_run (struct division *work, const struct portal_period *event, s
             .arrival = whole ? event->arrival : run.begin,
             .departure = run.end,
             .note = event->note,
-            .origin = event->origin,
             .divided = true};
 }
 

@@ -113,14 +113,6 @@ struct night_set portal_feed_keeps (
     return night_set_minus (portal->call, nights, night_set_of (&freed, 1));
 }
 
-static uint64_t origin_of (struct bytes uid)
-{
-    size_t at = uid.len;
-    while (at > 0 && uid.data[at - 1] != '@')
-        at--;
-    return at > 0 ? checksum64 (0, bytes_of (uid.data + at, uid.len - at)) : 0;
-}
-
 struct portal_feed portal_feed_read (struct portal *portal, const struct calendar_sync_request *request)
 {
     struct service_call *call = portal->call;
@@ -135,7 +127,7 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
         .frees_until = request->has_error                        ? request->complete_until
                        : !blank || portal->calendar.accept_empty ? UINT64_MAX
                                                                  : 0,
-        .first = portal->import.numbers == 0 && !portal->calendar.has_synced_ms,
+        .first = (portal->import.numbers == 0 || portal->import.restoring) && !portal->calendar.has_synced_ms,
         .partners = service_zero (call, PORTAL_STAYS_MAX * sizeof (const struct portal_period *))};
     for (size_t i = 0; i < request->events_count; i++) {
         const struct portal_event *event = &request->events[i];
@@ -145,7 +137,7 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
                 zone, event->has_start_ms && (by_day || !event->has_start_minute), event->start_ms, event->arrival),
             .departure = day_of (zone, converts_end, event->end_ms, event->departure),
             .note = event->description,
-            .origin = origin_of (event->uid)};
+            .has_domain = event->uid.len > 0 && memchr (event->uid.data, '@', event->uid.len) != NULL};
         uint64_t minute =
             converts_end ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
         period.departure += minute > handover && period.departure < DAY_NUMBER_MAX;

@@ -1,4 +1,4 @@
-/* A feed while it is compared with what is stored. Pure; internal to portal_feed.c, portal_divide.c and portal_match.c. */
+/* A feed while it is compared with what is stored. Pure; internal to portal_match.c and its helpers. */
 #ifndef MAITRED_NODE_SERVICES_PORTAL_PORTAL_FEED_H
 #define MAITRED_NODE_SERVICES_PORTAL_PORTAL_FEED_H
 
@@ -24,7 +24,7 @@ struct portal_period {
     struct bytes note;
     bool divided;    /* portal_divide has made it, so its UID changes with its dates */
     bool matched;    /* it is a stored stay */
-    uint64_t origin; /* a hash of the UID's domain */
+    bool has_domain; /* in its UID, which no other feed then has */
 };
 
 struct portal_feed {
@@ -47,6 +47,9 @@ struct night_set portal_feed_nights (const struct portal *portal, const struct p
 /* Those of the nights that the feed cannot free. */
 struct night_set portal_feed_keeps (
     const struct portal *portal, const struct portal_feed *feed, struct night_set nights);
+
+/* Gives a calendar without stays those that a removed one had of this feed. False if it needs another log entry. */
+bool portal_adopt_restore (struct portal *portal, const struct portal_feed *feed);
 
 /* Gives each taken or tentative night to a stored stay, a new period of PORTAL_STAY, or the import's `taken`. */
 void portal_divide (struct portal *portal, struct portal_feed *feed);

@@ -86,7 +86,7 @@ bool portal_is_finished (const struct portal *portal, const struct calendar_stay
 static void settle (struct calendar_stay *stay)
 {
     stay->settled = true;
-    stay->has_conflict = stay->dismissed = stay->has_reason = false;
+    stay->has_conflict = stay->dismissed = stay->has_reason = stay->has_followed = false;
     stay->reason = bytes_text ("");
 }
 
@@ -187,10 +187,13 @@ static struct id new_id (const struct portal *portal, const struct calendar_stay
     return id_make (call->time_ms, id_hash (&portal->calendar.offer), checksum64 (seed, id_bytes (&call->request_id)));
 }
 
-/* Feeds name neither the guest nor the price. Nights that are past when a stay is first seen are not booked. */
+/* Feeds name neither the guest nor the price. Nights that are past when a stay is first seen are not booked, unless
+ * that leaves a guest who arrives in the small hours without a booking. */
 static bool book (struct portal *portal, struct calendar_stay *stay, struct bytes note, size_t *scanned)
 {
-    uint64_t first = stay->arrival > portal->today ? stay->arrival : portal->today;
+    const bool is_tonight =
+        portal->import.converted && stay->departure == portal->today && stay->arrival == portal_tonight (portal);
+    uint64_t first = stay->arrival > portal->today || is_tonight ? stay->arrival : portal->today;
     stay->has_reservation = false;
     if (stay->departure <= first) {
         settle (stay);
@@ -249,7 +252,7 @@ static bool cancel (struct portal *portal, struct calendar_stay *stay, const str
         is_simple (booked) && (booked->stage != RESERVE_STAGE_CONFIRMED || booked->items->first < portal->today);
     if (over || (begun && stay->departure <= portal->today + 1))
         settle (stay);
-    else if (begun || booked->adopted || !is_simple (booked) || has_charge (booked) ||
+    else if (begun || stay->unseen || booked->adopted || !is_simple (booked) || has_charge (booked) ||
              bills_exist (portal->call, &booked->reservation))
         raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED, NULL);
     else
@@ -286,6 +289,16 @@ static void give_up_nights (struct portal *portal, const struct reservation *boo
         (void) portal_run (portal->call, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, &request);
 }
 
+/* Whether the new dates would free a night that the portal has not sold, as the desk's extension of the stay. */
+static bool frees_unsold (const struct calendar_stay *stay, const struct reservation *booked, struct range wanted)
+{
+    for (uint64_t night = booked->items->first; night < reserve_item_end (booked->items); night++)
+        if ((night < wanted.begin || night >= wanted.end) &&
+            (booked->adopted || (stay->has_followed && (night < stay->followed.begin || night >= stay->followed.end))))
+            return true;
+    return false;
+}
+
 static bool move (struct portal *portal, struct calendar_stay *stay, const struct reservation *booked)
 {
     struct offer_head head;
@@ -303,7 +316,7 @@ static bool move (struct portal *portal, struct calendar_stay *stay, const struc
     }
     if (stay->departure <= item.first || stay->departure - item.first > COUNTER_RUN_BUCKETS_MAX)
         return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, "OUT_OF_RANGE");
-    if (booked->adopted && (item.first > old_first || stay->departure < old_end)) {
+    if (frees_unsold (stay, booked, (struct range){item.first, stay->departure})) {
         raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_MOVED, NULL);
         return false;
     }
@@ -318,13 +331,6 @@ static bool move (struct portal *portal, struct calendar_stay *stay, const struc
     if (stay->has_conflict)
         give_up_nights (portal, booked, item);
     return false;
-}
-
-/* A new calendar cannot tell whether its portal has shortened the stay, or the desk has extended the booking. */
-static bool is_found_whole (const struct portal *portal, const struct calendar_stay *stay)
-{
-    struct calendar_nights lacking[2];
-    return bytes_equal (stay->reason, BYTES_LITERAL (PORTAL_MAY_EXIST)) && portal_unbooked (portal, stay, lacking) == 0;
 }
 
 /* Another guest's event has taken the place of the one that was booked. */
@@ -350,20 +356,37 @@ static void see_overlap (void *argument, const struct resource_rival *rival, str
     *(bool *) argument = true;
 }
 
+struct same_time {
+    const struct portal *portal;
+    const struct calendar_stay *stay;
+    uint64_t count; /* other events of the offer */
+};
+
+static void count_same_time (void *argument, const struct claims *owner, const struct claim *event)
+{
+    struct same_time *others = argument;
+    const struct portal *portal = others->portal;
+    if (id_compare (&event->reservation, &others->stay->reservation) < 0 && /* only the later booking is the conflict */
+        range_overlaps (event->seconds, (struct range){others->stay->starts_s, others->stay->ends_s}))
+        others->count +=
+            portal->calendar.has_unit && owner->unit == portal->calendar.unit_number ? portal->head.capacity : 1;
+}
+
 bool portal_overlaps (const struct portal *portal, const struct calendar_stay *stay)
 {
     struct service_call *call = portal->call;
     const size_t mark = call->arena->used;
     const struct offer_head host = taken_host (call, &portal->head);
-    const struct resources *usual =
-        stay->has_ends_s && stay->settled && !stay->has_conflict && !stay->gone && stay->ends_s > call->time_ms / 1000
-            ? resources_open (call, &host, NULL)
-            : NULL;
+    struct same_time others = {portal, stay};
+    if (!stay->has_ends_s || !stay->settled || stay->has_conflict || stay->gone || stay->ends_s <= call->time_ms / 1000)
+        return false;
+    claims_each (call, &portal->head, &(struct claim_view){.kinds = CLAIM_TIMES}, count_same_time, &others);
+    const struct resources *usual = resources_open (call, &host, NULL);
     struct unit_booking booking;
     struct range day;
-    bool overlaps = false;
+    bool overlaps = others.count > 0 && others.count >= portal->head.capacity;
     if (usual == NULL)
-        return false;
+        return overlaps;
     struct resources timed = resources_at_times (usual, (struct range){stay->starts_s, stay->ends_s}, &day);
     timed.demand = &(struct units_demand){.reservation = stay->reservation};
     timed.is_exact = true;
@@ -408,11 +431,7 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 {
     struct service_call *call = portal->call;
     struct calendar_import *import = &portal->import;
-    size_t scanned = 0;
-    reply->more = !portal_adopt_by_uid (portal);
-    if (reply->more)
-        return;
-    size_t i = next_pending (import);
+    size_t i = next_pending (import), scanned = 0;
     for (int attempts = 0;
          attempts < ATTEMPTS_MAX && scanned < SCANNED_MAX && i < import->stays_count && !call->damaged; attempts++) {
         size_t mark = call->arena->used;
@@ -427,8 +446,6 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
             reply->cancelled += cancel (portal, stay, &booked);
         } else if (!is_booked) {
             reply->booked += book (portal, stay, notes[i], &scanned);
-        } else if (is_found_whole (portal, stay)) {
-            settle (stay);
         } else if (move (portal, stay, &booked)) {
             reply->moved++;
             retry_moves (import);

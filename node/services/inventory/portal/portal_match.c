@@ -83,8 +83,12 @@ static bool is_like (const struct calendar_stay *stay, const struct portal_perio
     return false;
 }
 
-static void unsettle (struct calendar_stay *stay)
+static void unsettle (const struct portal *portal, struct calendar_stay *stay)
 {
+    if (stay->settled && portal->import.converted) {
+        stay->has_followed = true;
+        stay->followed = (struct calendar_nights){stay->arrival, stay->departure};
+    }
     stay->settled = stay->dismissed = stay->has_conflict = false;
     stay->pending = true;
 }
@@ -105,10 +109,9 @@ static void take_note (const struct portal *portal, struct calendar_stay *stay, 
     if (stay->uid != booking->uid && booking->note.len > 0 && stay->has_reservation &&
         (stay->has_note_hash ? stay->note_hash != hash : stay->pending)) {
         stay->has_replaced = stay->replaced = true;
-        unsettle (stay);
+        unsettle (portal, stay);
     }
-    stay->has_origin = stay->has_note_hash = true;
-    stay->origin = booking->origin;
+    stay->has_note_hash = true;
     stay->has_uid_varies = stay->uid_varies = stay->uid != booking->uid;
     stay->note_hash = hash;
 }
@@ -122,7 +125,7 @@ static void take_booking (const struct portal *portal, struct calendar_stay *sta
         stay->has_ends_s && !range_equal ((struct range){stay->starts_s, stay->ends_s}, booking->seconds);
     if (stay->gone || stay->departure != booking->departure || (!running && stay->arrival != booking->arrival) ||
         (stay->dismissed && has_other_times))
-        unsettle (stay);
+        unsettle (portal, stay);
     take_note (portal, stay, booking);
     stay->uid = booking->uid;
     stay->arrival = running ? stay->arrival : booking->arrival;
@@ -179,7 +182,7 @@ static bool take_absence (struct portal *portal, struct calendar_stay *stay, boo
         return false;
     if (frees && !stay->gone) {
         stay->gone = true;
-        unsettle (stay);
+        unsettle (portal, stay);
     }
     return true;
 }
@@ -219,6 +222,9 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
     struct calendar_stay *stays = service_alloc (call, PORTAL_STAYS_MAX * sizeof *stays);
     size_t count = 0;
     bool keeps = false;
+    match.is_postponed = !portal_adopt_restore (portal, &feed);
+    if (match.is_postponed)
+        return match;
     pair (portal, &feed, SAME_UID);
     portal_divide (portal, &feed);
     pair (portal, &feed, OVERLAPPING);
@@ -226,6 +232,7 @@ struct portal_match portal_match (struct portal *portal, const struct calendar_s
         const struct portal_period *partner = feed.partners[i];
         stays[count] = import->stays[i];
         if (partner != NULL) {
+            stays[count].has_unseen = stays[count].unseen = false;
             if (partner->departure > 0)
                 take_booking (portal, &stays[count], partner);
             match.notes[count++] = partner->note;

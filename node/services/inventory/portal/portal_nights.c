@@ -60,12 +60,13 @@ static void list_own (struct nights_export *work)
             id_equal (&booked.items->offer, &work->portal.calendar.offer) && !is_upgraded (call, &stay->reservation) &&
             (!stay->gone || stay->pending)) {
             uint64_t first = booked.items->first, end = first + reserve_item_taken (&booked, booked.items);
-            struct calendar_nights sold = {
-                first > stay->arrival ? first : stay->arrival, end < stay->departure ? end : stay->departure};
             bool unmoved =
                 !stay->settled && !stay->dismissed && !booked.adopted; /* it still has the portal's earlier dates */
+            const struct calendar_nights sold = !unmoved ? (struct calendar_nights){stay->arrival, stay->departure}
+                                                : stay->has_followed ? stay->followed
+                                                                     : (struct calendar_nights){first, end};
             work->own[work->own_count++] =
-                (struct own_stay){stay->reservation, unmoved ? (struct calendar_nights){first, end} : sold};
+                (struct own_stay){stay->reservation, {amount_max (first, sold.begin), amount_min (end, sold.end)}};
         }
         call->arena->used = mark;
     }
@@ -92,10 +93,12 @@ static struct night_set list_shown (const struct portal *portal)
  * stay's cancellation for ever. */
 static bool may_list_several (const struct calendar *calendar)
 {
-    for (size_t i = 0; i < calendar->titles_count; i++)
-        if (calendar->titles[i].meaning == CALENDAR_MEANING_TAKEN && calendar->titles[i].events > 0)
-            return false;
-    return !calendar->has_unit;
+    uint64_t events = 0, taken = 0;
+    for (size_t i = 0; i < calendar->titles_count; i++) {
+        events += calendar->titles[i].events;
+        taken += calendar->titles[i].meaning == CALENDAR_MEANING_TAKEN ? calendar->titles[i].events : 0;
+    }
+    return !calendar->has_unit && events > 0 && taken == 0;
 }
 
 /* ---- one page */

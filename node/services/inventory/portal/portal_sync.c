@@ -69,6 +69,9 @@ static void import_feed (
 {
     struct calendar *calendar = &portal->calendar;
     struct portal_match match = portal_match (portal, request);
+    reply->more = match.is_postponed;
+    if (reply->more)
+        return;
     if (!request->resume)
         portal_review (portal);
     if (portal->import.converted)

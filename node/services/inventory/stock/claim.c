@@ -4,10 +4,11 @@
 #include "node/services/base/amount.h"
 #include "node/services/base/rows.h"
 
-/* A row: u32 unit, then for each claim u8 kind and FIRM, u32 first night, u32 end, u64 start, u64 end, and the reservation. */
+/* A row: u32 unit, then for each claim u8 kind, u32 first night, u32 end, u64 start, u64 end, the reservation, u8 flags. */
 #define HEAD_BYTES 4
-#define FIRM 0x80
-#define CLAIM_BYTES (1 + 4 + 4 + 8 + 8 + ID_SIZE)
+#define FIRM 1
+#define IN_ANY_UNIT 2
+#define CLAIM_BYTES (1 + 4 + 4 + 8 + 8 + ID_SIZE + 1)
 #define OLD_EVENT_BYTES (8 + 8 + ID_SIZE) /* in TABLE_RESOURCE_EVENTS */
 
 struct key claims_key (const struct offer_head *head, const struct id *calendar)
@@ -28,7 +29,8 @@ struct bytes claims_pack (struct service_call *call, const struct claims *claims
     uint8_t *packed = service_alloc (call, HEAD_BYTES + claims->count * CLAIM_BYTES), *at = packed + HEAD_BYTES;
     bytes_put_u32 (packed, claims->unit);
     for (const struct claim *claim = claims->list; claim < claims->list + claims->count; claim++, at += CLAIM_BYTES) {
-        at[0] = (uint8_t) (claim->kind | (claim->is_firm ? FIRM : 0));
+        at[0] = (uint8_t) claim->kind;
+        at[CLAIM_BYTES - 1] = (uint8_t) ((claim->is_firm ? FIRM : 0) | (claim->in_any_unit ? IN_ANY_UNIT : 0));
         bytes_put_u32 (at + 1, (uint32_t) claim->nights.begin);
         bytes_put_u32 (at + 5, (uint32_t) claim->nights.end);
         bytes_put_u64 (at + 9, claim->seconds.begin);
@@ -54,8 +56,9 @@ struct claims claims_load (struct service_call *call, const struct offer_head *h
     meter_charge (4 * claims.count);
     for (size_t i = 0; i < claims.count; i++) {
         const uint8_t *at = stored.data + HEAD_BYTES + i * CLAIM_BYTES;
-        claims.list[i] = (struct claim){.kind = (enum claim_kind) (at[0] & ~FIRM),
-            .is_firm = (at[0] & FIRM) != 0,
+        claims.list[i] = (struct claim){.kind = (enum claim_kind) at[0],
+            .is_firm = (at[CLAIM_BYTES - 1] & FIRM) != 0,
+            .in_any_unit = (at[CLAIM_BYTES - 1] & IN_ANY_UNIT) != 0,
             .nights = {bytes_get_u32 (at + 1), bytes_get_u32 (at + 5)},
             .seconds = {bytes_get_u64 (at + 9), bytes_get_u64 (at + 17)}};
         memcpy (claims.list[i].reservation.b, at + 25, ID_SIZE);
@@ -104,7 +107,7 @@ static void visit_row (const struct claims *row, const struct claim_view *view, 
         if ((claim->kind & view->kinds) == 0)
             continue;
         if (claim->kind == CLAIM_GUEST || claim->kind == CLAIM_TIMES)
-            visit (argument, row, claim);
+            visit (argument, claim->in_any_unit ? &(struct claims){row->calendar, CLAIM_ANY_UNIT} : row, claim);
         else
             visit_outside (row, *claim, claim->kind == CLAIM_ECHO ? view->shown : view->closures, visit, argument);
     }

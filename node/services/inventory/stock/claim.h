@@ -35,6 +35,7 @@ struct claim {
     struct range seconds;  /* empty unless its event has times, and the offer is hired by the day */
     struct id reservation; /* of CLAIM_TIMES; otherwise zero */
     bool is_firm;          /* the nights could have been sold here, so it repeats no booking */
+    bool in_any_unit;      /* the listed room is left to a booking that may be this guest's */
 };
 
 /* The claims of one calendar. */

@@ -8,6 +8,7 @@
 
 #define PAGE COUNTER_PAGE_BUCKETS
 #define UNIT_WORK 40
+#define REACH_DAYS 4 /* of buffers, and of hours that end on the next day */
 
 struct surveyor {
     struct service_call *call;
@@ -123,16 +124,31 @@ static void close_calendar (struct surveyor *self)
     memset (&self->calendar, 0, sizeof self->calendar);
 }
 
+/* The further days whose hours or buffers the times of an event reach into. A portal's guest yields only to bookings. */
+static uint32_t reached_bits (const struct surveyor *self, const struct claim *event)
+{
+    const struct range near = {amount_less (event->nights.begin, REACH_DAYS), event->nights.end + REACH_DAYS};
+    if (event->seconds.end == 0 || (self->view->kinds & CLAIM_CLOSURE) == 0 || !range_overlaps (near, self->buckets))
+        return 0;
+    return load_bits (self->buckets.begin,
+               range_common (self->buckets, resource_days_during (self->call, self->head, event->seconds))) &
+           ~load_bits (self->buckets.begin, event->nights);
+}
+
 static void add_claim (void *argument, const struct claims *owner, const struct claim *claim)
 {
     struct surveyor *self = argument;
-    const uint32_t bits = load_bits (self->buckets.begin, range_common (claim->nights, self->buckets));
-    if (bits == 0 || claim->kind == CLAIM_TIMES)
+    const uint32_t bits = claim->kind == CLAIM_TIMES
+                              ? 0
+                              : load_bits (self->buckets.begin, range_common (claim->nights, self->buckets)),
+                   reached = reached_bits (self, claim);
+    if ((bits | reached) == 0)
         return;
-    if (!id_equal (&owner->calendar, &self->calendar.id))
+    if (!id_equal (&owner->calendar, &self->calendar.id) || owner->unit != self->calendar.unit)
         close_calendar (self);
     self->calendar.id = owner->calendar;
     self->calendar.unit = owner->unit;
+    self->calendar.blocked |= reached;
     self->firm |= claim->is_firm ? bits : 0;
     if ((claim->kind & CLAIMS_OF_GUESTS) != 0)
         add_bits (self->calendar.guests, bits);
@@ -156,7 +172,7 @@ static void grant_blocks (struct surveyor *self, bool has_units)
             spare = amount_min (spare, amount_less (survey->free[i] + overbooking, survey->floating[i]));
         if ((survey->taken & bit (i)) != 0 && !(is_firm && offer_is_overnight (self->head)))
             continue;
-        for (uint32_t unit = 0; unit < survey->units && survey->blocks[i] < spare; unit++)
+        for (uint32_t unit = 0; unit < survey->units && survey->blocks[i] < spare && survey->free[i] > 0; unit++)
             if ((self->asked[unit] & ~used_bits (survey, unit) & bit (i)) != 0) {
                 survey->claimed[unit] |= bit (i);
                 self->firm |= bit (i);

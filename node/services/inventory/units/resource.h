@@ -121,6 +121,9 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
 /* The same for the nights of the rivals' portal guests alone. resources_mark has only the times of their events. */
 void resources_mark_guests (const struct resources *self, uint32_t unit, struct range buckets, bool *taken);
 
+/* The days on which an offer cannot be hired beside its own event at these times. None without a `day_period`. */
+struct range resource_days_during (struct service_call *call, const struct offer_head *head, struct range seconds);
+
 /* The seconds for which these buckets take the side's resources. Several days count as one period. */
 struct range resources_seconds (const struct resources *self, const struct resource_side *side, struct range buckets);
 

@@ -83,6 +83,19 @@ struct resources resources_at_times (const struct resources *self, struct range 
     return timed;
 }
 
+struct range resource_days_during (struct service_call *call, const struct offer_head *head, struct range seconds)
+{
+    const size_t mark = call->arena->used;
+    struct resource_users users;
+    resource_users_load (call, &head->provider, &users);
+    const struct resources self = {
+        call, days_zone (call, &head->provider), {*head, resource_use_of (&users, &head->offer)}};
+    const struct range days =
+        self.own.use.has_day_period ? buckets_during (&self, &self.own, seconds, &self.own, true) : (struct range){0};
+    call->arena->used = mark;
+    return days;
+}
+
 /* ---- what one rival uses */
 
 struct survey {
