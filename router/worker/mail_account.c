@@ -135,7 +135,7 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
     free (user);
     if (status != MAITRE_OK)
         return fail (run, news);
-    bool is_confirmed = found->confirmed_email[0] != '\0';
+    bool is_confirmed = found->confirmed_email[0] != '\0' || found->login_email[0] != '\0';
     struct mail_about about = {.news = news, .login = found->login, .language = found->profile.language};
     if (news == MAIL_PASSWORD && found->identity != NULL)
         about.issuer = found->identity->issuer;

@@ -343,6 +343,28 @@ static void test_services_alias__the_password_confirms_after_a_session_and_durin
     assert_true (link_goes_to ("new@example.com"));
 }
 
+static void test_services_alias__the_password_ends_a_link_to_an_administrators_address (void **state)
+{
+    (void) state;
+    uint8_t verdict[9] = {1, [8] = 4};
+    struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("typo@example.com")}};
+    struct change_email_request change = {IDA, AUTH_NO_SECRET, {BYTES_LITERAL ("ida@example.com"), AUTH_NO_SECRET}};
+    struct get_profile_reply profile;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (2), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    world_reply (w, &get_profile_reply_type, &profile);
+    assert_false (profile.has_confirmed_email);
+    assert_true (bytes_equal (profile.login_email, change.address.email));
+    assert_true (link_goes_to ("typo@example.com"));
+    save_address ("ida@example.com");
+    as_ida (METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, &(struct get_profile_request){IDA});
+    assert_int_equal (call (METHOD_NUMBER_AUTH_CHANGE_EMAIL, &change, bytes_of (verdict, sizeof verdict)), STATUS_OK);
+    assert_reason (redeem (4), "BAD_CODE");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
 int main (void)
@@ -362,6 +384,7 @@ int main (void)
         TEST (the_former_address_takes_the_place_of_one_that_waits),
         TEST (an_administrator_removes_an_address_that_waits),
         TEST (the_password_confirms_after_a_session_and_during_a_reset_mail),
+        TEST (the_password_ends_a_link_to_an_administrators_address),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

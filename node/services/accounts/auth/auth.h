@@ -150,6 +150,8 @@ void auth_address_changes (struct service_call *call, struct user_record *user, 
 void auth_address_confirm (struct service_call *call, struct user_record *user, bool by_password);
 /* The confirmed address that logs in, and gets reset links and security notices. Empty if there is none. */
 struct bytes auth_login_email (const struct user_record *user);
+/* Whether an administrator has taken the reset links away from that address. */
+bool auth_is_redirected (const struct service_call *call, const struct user_record *user);
 /* To be called when the user gets another password, however it came. */
 void auth_password_changes (struct service_call *call, struct user_record *user);
 

@@ -61,6 +61,11 @@ static struct contact contact_of (const struct service_call *call, const struct 
         .language = profile->language});
 }
 
+bool auth_is_redirected (const struct service_call *call, const struct user_record *user)
+{
+    return call->rules >= RULES_6 && user->has_confirmed_email && is_overridden (&user->mail_reset);
+}
+
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user)
 {
     return !user->locked && (user->roles & (ROLE_OPERATOR | ROLE_ADMIN)) == 0 && contact_of (call, user).has_email &&
@@ -131,10 +136,10 @@ void auth_address_confirm (struct service_call *call, struct user_record *user, 
         (mails_confirmed (call, user) || reset->has_override_email) && !bytes_equal (former, user->profile.email);
     user->has_login_email = differs && !by_password;
     user->login_email = former;
-    if (differs && by_password) {
+    if (differs && by_password)
         auth_mail_notify_former (call, user, former);
+    if (by_password && (differs || reset->has_override_email))
         auth_forget_code (user);
-    }
     if (by_password || (is_overridden (reset) && !reset->has_override_email))
         reset->has_address_from_ms = reset->has_override_email = false;
     else if (call->rules >= RULES_5 && reset->address_from_ms == NEVER_MS &&

@@ -7,10 +7,10 @@
 static void answer (struct service_call *call, const struct user_record *user)
 {
     struct get_profile_reply reply = {.login = user->login, .profile = user->profile, .version = user->profile_version};
-    reply.has_confirmed_email = user->has_confirmed_email;
+    reply.has_confirmed_email = user->has_confirmed_email && !auth_is_redirected (call, user);
     reply.confirmed_email = auth_login_email (user);
-    reply.has_login_email = user->has_login_email;
-    reply.login_email = user->login_email;
+    reply.has_login_email = user->has_login_email || auth_is_redirected (call, user);
+    reply.login_email = reply.confirmed_email;
     reply.has_recovery_codes = user->has_factor;
     reply.recovery_codes = user->factor.recovery_count;
     reply.has_identity = user->has_identity;

@@ -165,7 +165,7 @@ export default function Account() {
       {stored?.no_password && <FirstPassword />}
       {stored && !stored.no_password && (
         <>
-          <Password login={login} email={stored.confirmed_email} issuer={issuer} />
+          <Password login={login} email={stored.login_email ?? stored.confirmed_email} issuer={issuer} />
           <Identity login={login} issuer={issuer} />
           <Factor login={login} codesLeft={stored.recovery_codes} />
         </>

@@ -46,8 +46,8 @@ function Confirm({ login, code, address }: Props & { address?: Schemas["ProvenEm
   return (
     <Page title={t("Confirm your e-mail address")} subtitle={address?.email} class="narrow">
       <Loaded query={query}>
-        {({ no_password, confirmed_email }) =>
-          no_password && confirmed_email ? (
+        {({ no_password, confirmed_email, login_email = confirmed_email }) =>
+          no_password && login_email ? (
             <FirstPassword />
           ) : (
             <Form
