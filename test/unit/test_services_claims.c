@@ -492,6 +492,10 @@ static void test_claims__the_times_of_an_event_count_against_its_own_offer (void
     SOLD_OUT (hall, TUESDAY + 1);
     assert_int_equal (IMPORT (&listing, party, party_at (BOOKED, TUESDAY + 1, 7, 12)).booked, 1);
     assert_int_equal (listed_conflicts (true), 1);
+    struct conflicts_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
+    world_reply (w, &conflicts_reply_type, &reply);
+    assert_int_equal (reply.conflicts_count, 1);
 }
 
 static void test_claims__a_guest_of_one_night_is_booked_after_midnight (void **state)
@@ -502,6 +506,17 @@ static void test_claims__a_guest_of_one_night_is_booked_after_midnight (void **s
     w->now_ms = second_at (TUESDAY + 1, 0.25) * 1000;
     assert_changes (IMPORT (&first, event ("x", BOOKED, night, night + 1)), 1, 0, 0, 0);
     assert_changes (IMPORT (&second, event ("y", BOOKED, night, night + 1)), 0, 0, 0, 1);
+}
+
+static void test_claims__a_tentative_party_keeps_its_small_hours (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    struct portal_event party = tentative (party_at (BOOKED, TUESDAY, 17, 4));
+    party.departure++;
+    w->now_ms = second_at (TUESDAY + 1, 0.5) * 1000;
+    (void) IMPORT (&listing, party);
+    SOLD_OUT (hourly, hour_at (TUESDAY + 1, 2));
 }
 
 int main (void)
@@ -541,6 +556,7 @@ int main (void)
         TEST (test_claims__a_new_zone_moves_no_booking_onto_an_event),
         TEST (test_claims__the_times_of_an_event_count_against_its_own_offer),
         TEST (test_claims__a_guest_of_one_night_is_booked_after_midnight),
+        TEST (test_claims__a_tentative_party_keeps_its_small_hours),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -312,6 +312,19 @@ static void test_kept__two_undone_check_outs_do_not_share_a_room (void **state)
     assert_int_equal (attend (METHOD_NUMBER_RESERVE_UNDO, &desk, &next), REFUSED);
 }
 
+static void test_kept__a_change_of_what_a_portals_request_takes_warns (void **state)
+{
+    (void) state;
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, 2), listing = connect_portal (&rooms, NULL);
+    const struct id wing = venue (OFFER_KIND_QUOTA, 1440, 1);
+    (void) IMPORT (&listing, event ("x", "Tentative", 1, 2), event ("y", "Tentative", 1, 2));
+    assert_refused (add_units (&rooms, "A"), REFUSED, "BELOW_COMMITTED");
+    assert_refused (
+        PATCH (rooms, .has_quota = true, .quota = wing, .has_ask_first = true, .ask_first = true), REFUSED, "NOT_KEPT");
+    assert_true (warns_of (take (&rooms, "H"), "portal"));
+    assert_false (warns_of (PATCH (rooms, .has_price_minor = true, .price_minor = 1), "portal"));
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -333,6 +346,7 @@ int main (void)
         TEST (test_kept__an_offer_that_may_replace_another_names_its_bookings),
         TEST (test_kept__an_offer_that_may_replace_another_names_its_portal),
         TEST (test_kept__two_undone_check_outs_do_not_share_a_room),
+        TEST (test_kept__a_change_of_what_a_portals_request_takes_warns),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -141,6 +141,20 @@ static void test_adopt__a_portal_frees_no_night_that_the_desk_has_added (void **
     assert_changes (IMPORT (&listing, event ("x", BOOKED, 1, 4)), 0, 0, 0, 1);
     assert_string_equal (free_nights (&rooms), "1000001111");
     assert_string_equal (exported (&listing), "R4-6");
+    assert_changes (import (&listing, NULL, 0), 0, 0, 0, 1);
+}
+
+static void test_adopt__tomorrows_guest_does_not_get_the_booking_of_one_who_is_here (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), listing = connect_link (&rooms);
+    struct portal_event next = event ("bob", BOOKED, 1, 6);
+    next.has_description = true;
+    next.description = BYTES_LITERAL ("Bob");
+    (void) IMPORT (&listing, event ("ann", BOOKED, 0, 4));
+    const struct id ann = booking_from (0);
+    assert_ok (attend (CHECK_IN, &desk, &ann));
+    assert_changes (IMPORT (&listing, next), 1, 0, 0, 1);
 }
 
 int main (void)
@@ -154,6 +168,7 @@ int main (void)
         TEST (test_adopt__the_desks_move_outlasts_a_new_link_that_is_empty_at_first),
         TEST (test_adopt__a_guest_who_may_be_booked_already_keeps_a_room),
         TEST (test_adopt__a_portal_frees_no_night_that_the_desk_has_added),
+        TEST (test_adopt__tomorrows_guest_does_not_get_the_booking_of_one_who_is_here),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -297,7 +297,7 @@ static int converse (struct session *session, json_t **report)
     if (code == CLI_OK)
         puts ("done");
     else
-        printf ("done: %lld written; the rows listed above were not\n",
+        printf ("done: %lld written; the rows listed above did not fit\n",
             (long long) json_integer_value (json_object_get (*report, "written")));
     return code;
 }

@@ -54,7 +54,11 @@ void catalog_answer_warning (struct service_call *call, const struct id *id, uin
  * again; or NULL. It fits in a put-reply. */
 const char *catalog_sales_of_twin (struct service_call *call, const struct offer *offer, bool is_new);
 
-/* The same for an offer that is archived after its successor was added. */
+/* A warning if the change alters what the offer's claims take, because only bookings keep that; or NULL. */
+const char *catalog_sales_of_portals (
+    struct service_call *call, const struct offer *offer, const struct offer *present);
+
+/* catalog_sales_of_twin for an offer that is archived after its successor was added. */
 const char *catalog_sales_of_archived (struct service_call *call, const struct offer *offer);
 
 /* Stores a changed provider as its next version, and publishes that. */

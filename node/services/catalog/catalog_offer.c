@@ -344,7 +344,9 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     struct contact_metadata metadata = {0};
     if (!plan_metadata (call, request, &metadata))
         return;
-    const char *warning = !exists && call->rules >= RULES_6 ? catalog_sales_of_twin (call, &offer, true) : NULL;
+    const char *warning = call->rules < RULES_6 ? NULL
+                          : exists              ? catalog_sales_of_portals (call, &offer, &present)
+                                                : catalog_sales_of_twin (call, &offer, true);
     if (warning != NULL && request->ask_first) {
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_KEPT", warning, "ask_first");
         return;

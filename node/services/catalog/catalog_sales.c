@@ -5,6 +5,7 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/catalog_use.h"
+#include "node/services/inventory/stock/claim.h"
 #include "node/services/inventory/stock/days.h"
 
 #include <stdio.h>
@@ -235,6 +236,45 @@ static bool covers (const struct former_use *a, const struct former_use *b)
     for (size_t i = 0; all && i < b->resources_count; i++)
         all = resource_use_names (&names, b->resources[i]);
     return all;
+}
+
+struct first_claim {
+    uint64_t today, day;
+};
+
+static void find_first_claim (void *argument, const struct claims *owner, const struct claim *claim)
+{
+    struct first_claim *first = argument;
+    (void) owner;
+    if (claim->nights.end > first->today)
+        first->day = amount_min (first->day, amount_max (claim->nights.begin, first->today));
+}
+
+const char *catalog_sales_of_portals (struct service_call *call, const struct offer *offer, const struct offer *present)
+{
+    const struct former_use before = use_of (present), after = use_of (offer);
+    const struct claim_view view = {.kinds = CLAIMS_OF_GUESTS | CLAIM_CLOSURE | CLAIM_BLOCK};
+    char day[CALENDAR_DAY_TEXT_SIZE];
+    if (present->bucket_kind != BUCKET_KIND_NIGHT ||
+        (id_equal (&offer->quota, &present->quota) && covers (&before, &after) && covers (&after, &before) &&
+            before.day_period.from_minute == after.day_period.from_minute &&
+            before.day_period.to_minute == after.day_period.to_minute))
+        return NULL;
+    const struct offer_head own = offer_head_of (call, &offer->offer);
+    struct first_claim first = {calendar_bucket (call, &own, call->time_ms), UINT64_MAX};
+    claims_each (call, &own, &view, find_first_claim, &first);
+    for (const struct quota_link *link = claims_exist (call, &own.provider) ? taken_quota_links (call, &own.provider)
+                                                                            : NULL;
+         link != NULL; link = link->next)
+        if (id_equal (&link->quota, &own.offer)) {
+            const struct offer_head heir = offer_head_of (call, &link->offer);
+            claims_each (call, &heir, &view, find_first_claim, &first);
+        }
+    if (first.day == UINT64_MAX)
+        return NULL;
+    return service_text (call, "a portal has guests or closed dates without a booking here, the first on ",
+        calendar_day_text (first.day, day),
+        "; they get the new resources, hours and quota, so check that they keep what they need", NULL, NULL, NULL);
 }
 
 /* Yesterday's night may not be over, and buffers last up to two days. */

@@ -279,18 +279,31 @@ static void check_units (struct census *self, const struct resources *resources,
 
 struct events {
     struct census *census;
-    const struct resources *resources;
+    const struct offer_head *head;
+    const struct resources *resources; /* or NULL */
 };
 
 static void check_event (void *argument, const struct claims *owner, const struct claim *event)
 {
     const struct events *events = argument;
-    struct range day;
-    const struct resources timed = resources_at_times (events->resources, event->seconds, &day);
-    (void) owner;
-    if (!id_is_zero (&event->reservation) && range_overlaps (event->seconds, events->census->seconds))
-        report_overlaps (events->census, timed, RESOURCE_WHOLE, day,
-            &(struct finding){.count = 1, .bookings = {event->reservation}});
+    struct census *self = events->census;
+    const size_t mark = self->call->arena->used;
+    if (self->is_full || id_is_zero (&event->reservation) || !range_overlaps (event->seconds, self->seconds))
+        return;
+    const struct claim other = load_event_clash (self->call, events->head, owner->unit, event);
+    if (!id_is_zero (&other.reservation))
+        add_finding (self, offer_name (self->call, &events->head->offer),
+            (struct finding){.seconds = range_common (event->seconds, other.seconds),
+                .count = 2,
+                .bookings = {other.reservation, event->reservation}});
+    if (events->resources != NULL) {
+        struct range day;
+        const struct resources timed = resources_at_times (events->resources, event->seconds, &day);
+        report_overlaps (
+            self, timed, RESOURCE_WHOLE, day, &(struct finding){.count = 1, .bookings = {event->reservation}});
+    }
+    self->call->arena->used = mark;
+    self->is_full = self->is_full || meter.used > self->work_end;
 }
 
 /* ---- offers, and pages of days */
@@ -341,8 +354,8 @@ static void check_offer (struct census *self, const struct offer_head *head)
         check_page (self, head, resources, part);
         self->is_full = self->is_full || meter.used > self->work_end;
     }
-    if (resources != NULL && offer_is_by_day (head))
-        claims_each (call, head, &view.claims, check_event, &(struct events){self, resources});
+    if (offer_is_by_day (head))
+        claims_each (call, head, &view.claims, check_event, &(struct events){self, head, resources});
 }
 
 /* False if these days are too much for one page. */

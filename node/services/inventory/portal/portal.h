@@ -130,7 +130,8 @@ bool portal_is_booked (struct service_call *call, const struct calendar_stay *st
 bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay *stay);
 
 /* Whether an event with another UID and other dates, which arrives on that day, must be taken for another guest. */
-bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival);
+bool portal_is_other_guest (
+    const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival, bool has_other_note);
 
 /* The desk has dismissed the stay, or its guest has left or did not come. Another event on its nights is another guest. */
 bool portal_is_finished (const struct portal *portal, const struct calendar_stay *stay);

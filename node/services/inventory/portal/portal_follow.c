@@ -5,7 +5,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
-#include "node/services/inventory/units/resource.h"
+#include "node/services/inventory/units/load.h"
 #include "schemas/runtime/checksum.h"
 
 #define ATTEMPTS_MAX 16  /* stays that one log entry works on */
@@ -54,7 +54,8 @@ bool portal_names_guest (const struct portal *portal, const struct reservation *
 }
 
 /* A running stay may come back with a start of today, which the portal's time zone can make tomorrow. */
-bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival)
+bool portal_is_other_guest (
+    const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival, bool has_other_note)
 {
     struct service_call *call = portal->call;
     size_t mark = call->arena->used;
@@ -62,7 +63,8 @@ bool portal_is_other_guest (const struct portal *portal, const struct calendar_s
     bool other = false;
     if (load_booked (call, stay, &booked)) {
         bool running = booked.stage != RESERVE_STAGE_CONFIRMED || stay->arrival < portal->today;
-        other = running ? arrival > portal->today + 1 : has_charge (&booked) || portal_names_guest (portal, &booked);
+        other = running ? arrival > portal->today + !has_other_note
+                        : has_charge (&booked) || portal_names_guest (portal, &booked);
     }
     call->arena->used = mark;
     return other;
@@ -241,6 +243,16 @@ static bool is_simple (const struct reservation *booked)
     return booked->items_count == 1 && !booked->has_parts;
 }
 
+/* Whether keeping only these dates would free a night that the portal has not sold, as the desk's extension of the stay. */
+static bool frees_unsold (const struct calendar_stay *stay, const struct reservation *booked, struct range wanted)
+{
+    for (uint64_t night = booked->items->first; night < reserve_item_end (booked->items); night++)
+        if ((night < wanted.begin || night >= wanted.end) &&
+            (booked->adopted || (stay->has_followed && (night < stay->followed.begin || night >= stay->followed.end))))
+            return true;
+    return false;
+}
+
 /* Portals drop a stay when it is over, and some when it has begun, so only a stay that lies ahead is cancelled. A
  * cancellation would also refund what the guest has paid here, or leave charges unnoticed, which no feed should decide. */
 static bool cancel (struct portal *portal, struct calendar_stay *stay, const struct reservation *booked)
@@ -252,8 +264,8 @@ static bool cancel (struct portal *portal, struct calendar_stay *stay, const str
         is_simple (booked) && (booked->stage != RESERVE_STAGE_CONFIRMED || booked->items->first < portal->today);
     if (over || (begun && stay->departure <= portal->today + 1))
         settle (stay);
-    else if (begun || stay->unseen || booked->adopted || !is_simple (booked) || has_charge (booked) ||
-             bills_exist (portal->call, &booked->reservation))
+    else if (begun || stay->unseen || !is_simple (booked) || frees_unsold (stay, booked, (struct range){0}) ||
+             has_charge (booked) || bills_exist (portal->call, &booked->reservation))
         raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED, NULL);
     else
         return conclude (portal, stay, CALENDAR_CONFLICT_KIND_NOT_CANCELLED,
@@ -287,16 +299,6 @@ static void give_up_nights (struct portal *portal, const struct reservation *boo
     wanted.count = amount_less (kept.end, kept.begin);
     if (wanted.count > 0 && !range_equal (kept, old))
         (void) portal_run (portal->call, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, &request);
-}
-
-/* Whether the new dates would free a night that the portal has not sold, as the desk's extension of the stay. */
-static bool frees_unsold (const struct calendar_stay *stay, const struct reservation *booked, struct range wanted)
-{
-    for (uint64_t night = booked->items->first; night < reserve_item_end (booked->items); night++)
-        if ((night < wanted.begin || night >= wanted.end) &&
-            (booked->adopted || (stay->has_followed && (night < stay->followed.begin || night >= stay->followed.end))))
-            return true;
-    return false;
 }
 
 static bool move (struct portal *portal, struct calendar_stay *stay, const struct reservation *booked)
@@ -356,35 +358,20 @@ static void see_overlap (void *argument, const struct resource_rival *rival, str
     *(bool *) argument = true;
 }
 
-struct same_time {
-    const struct portal *portal;
-    const struct calendar_stay *stay;
-    uint64_t count; /* other events of the offer */
-};
-
-static void count_same_time (void *argument, const struct claims *owner, const struct claim *event)
-{
-    struct same_time *others = argument;
-    const struct portal *portal = others->portal;
-    if (id_compare (&event->reservation, &others->stay->reservation) < 0 && /* only the later booking is the conflict */
-        range_overlaps (event->seconds, (struct range){others->stay->starts_s, others->stay->ends_s}))
-        others->count +=
-            portal->calendar.has_unit && owner->unit == portal->calendar.unit_number ? portal->head.capacity : 1;
-}
-
 bool portal_overlaps (const struct portal *portal, const struct calendar_stay *stay)
 {
     struct service_call *call = portal->call;
     const size_t mark = call->arena->used;
     const struct offer_head host = taken_host (call, &portal->head);
-    struct same_time others = {portal, stay};
     if (!stay->has_ends_s || !stay->settled || stay->has_conflict || stay->gone || stay->ends_s <= call->time_ms / 1000)
         return false;
-    claims_each (call, &portal->head, &(struct claim_view){.kinds = CLAIM_TIMES}, count_same_time, &others);
+    const struct claim other = load_event_clash (call, &portal->head,
+        portal->calendar.has_unit ? (uint32_t) portal->calendar.unit_number : CLAIM_ANY_UNIT,
+        &(struct claim){.seconds = {stay->starts_s, stay->ends_s}, .reservation = stay->reservation});
     const struct resources *usual = resources_open (call, &host, NULL);
     struct unit_booking booking;
     struct range day;
-    bool overlaps = others.count > 0 && others.count >= portal->head.capacity;
+    bool overlaps = !id_is_zero (&other.reservation);
     if (usual == NULL)
         return overlaps;
     struct resources timed = resources_at_times (usual, (struct range){stay->starts_s, stay->ends_s}, &day);

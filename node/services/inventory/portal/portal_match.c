@@ -163,7 +163,8 @@ static void pair (const struct portal *portal, struct portal_feed *feed, enum li
                     continue;
                 bool shortened = booking->divided && booking->arrival == stay->arrival;
                 if (likeness == OVERLAPPING && stay->uid != 0 && !shortened &&
-                    portal_is_other_guest (portal, stay, booking->arrival))
+                    portal_is_other_guest (portal, stay, booking->arrival,
+                        stay->has_note_hash && stay->note_hash != checksum64 (0, booking->note)))
                     continue;
                 const bool has_other_uid = stay->uid != 0 && (!stay->uid_varies || booking->divided);
                 if (likeness >= SAME_DATES && has_other_uid && !shortened && portal_is_finished (portal, stay))

@@ -106,7 +106,7 @@ static void visit_row (const struct claims *row, const struct claim_view *view, 
     for (const struct claim *claim = row->list; claim < row->list + row->count; claim++) {
         if ((claim->kind & view->kinds) == 0)
             continue;
-        if (claim->kind == CLAIM_GUEST || claim->kind == CLAIM_TIMES)
+        if (claim->kind == CLAIM_GUEST || claim->kind == CLAIM_TIMES || claim->nights.begin >= claim->nights.end)
             visit (argument, claim->in_any_unit ? &(struct claims){row->calendar, CLAIM_ANY_UNIT} : row, claim);
         else
             visit_outside (row, *claim, claim->kind == CLAIM_ECHO ? view->shown : view->closures, visit, argument);

@@ -108,7 +108,7 @@ static bool plan_resize (struct service_call *call, const struct id *id, int64_t
         .old_capacity = (uint32_t) before,
         .past_before = units_past_before (call, &resizing->head)};
     if (counter_resize_fits (call, &resizing->counters, &shortage) &&
-        (added > 0 || load_capacity_fits (call, &resizing->head, (struct range){0}, 0, &shortage)))
+        (offer->capacity > before || load_capacity_fits (call, &resizing->head, (struct range){0}, 0, &shortage)))
         return true;
     struct refusal refusal = {.has_offer = true,
         .offer = *id,

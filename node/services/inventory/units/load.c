@@ -109,3 +109,28 @@ uint32_t *load_claimed (struct service_call *call, const struct offer_head *head
     call->arena->used = mark;
     return claimed;
 }
+
+struct same_time {
+    const struct claim *event;
+    uint32_t unit, left;
+    struct claim found;
+};
+
+static void count_same_time (void *argument, const struct claims *owner, const struct claim *other)
+{
+    struct same_time *search = argument;
+    if (id_compare (&other->reservation, &search->event->reservation) >= 0 ||
+        !range_overlaps (other->seconds, search->event->seconds))
+        return;
+    search->left -= search->left > 0;
+    if (search->left == 0 || (owner->unit == search->unit && owner->unit != CLAIM_ANY_UNIT))
+        search->found = *other;
+}
+
+struct claim load_event_clash (
+    struct service_call *call, const struct offer_head *head, uint32_t unit, const struct claim *event)
+{
+    struct same_time search = {event, unit, head->capacity + head->overbooking};
+    claims_each (call, head, &(struct claim_view){.kinds = CLAIM_TIMES}, count_same_time, &search);
+    return search.found;
+}

@@ -67,6 +67,11 @@ bool load_capacity_fits (struct service_call *call, const struct offer_head *aft
 uint32_t load_lent_bits (
     struct service_call *call, const struct offer_head *tables, uint32_t unit, struct range buckets);
 
+/* An event that was booked before this one, and with which the offer or the listed unit has too many at once. They can be
+ * on different days. Its `reservation` is zero if there is none. */
+struct claim load_event_clash (
+    struct service_call *call, const struct offer_head *head, uint32_t unit, const struct claim *event);
+
 /* What claims take of the offer's capacity in each bucket, which is shown as blocked. The array is in the arena. */
 uint32_t *load_claimed (struct service_call *call, const struct offer_head *head, struct range buckets);
 
