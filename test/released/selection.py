@@ -12,7 +12,7 @@ from typing import NamedTuple
 LEFT_OUT = {
     'it needs a browser': r'playwright|chromium',
     "it reads or edits a node's data folder": r'/data-(\d|\$\w+)"?/|/data-[*?]|\b(find|grep) .*/data-',
-    "it inspects a node's counters of bytes": r'\bmetric \S+ \w*_bytes',
+    "it inspects a node's counters of bytes or compactions": r'\bmetric \S+ (\w*_bytes|log_cuts_total)',
     'it loads code into a program, or runs a program that is not published':
         r'preload_|\$BIN"?/test/(?!chaos/chaos_simulate\b)|\b(edit_row|hold_lock|power_cut|maitred_other_rules)\b',
     'it inspects the sources or the build':
