@@ -58,8 +58,9 @@ struct manor {
     struct id provider, offers[MANOR_OFFERS];
     bool has_wing;
     int64_t offset_h, day_from_h, day_to_h, buffer_h;
-    uint64_t overbooking; /* of the doubles */
-    uint64_t upgraded_ms; /* 0 if it has begun at cluster version 6 */
+    uint64_t overbooking;          /* of the doubles */
+    int64_t last_overbooked_night; /* when the owner has ended the overbooking */
+    uint64_t upgraded_ms;          /* 0 if it has begun at cluster version 6 */
     struct manor_portal portals[MANOR_PORTALS];
     unsigned events; /* the last number of an event or a feed's address */
     size_t count;
@@ -104,6 +105,7 @@ void manor_reconnect (struct manor *manor, struct manor_portal *portal);
 /* ---- manor_check.c */
 
 void manor_read_bookings (struct manor *manor);
+bool manor_is_for (const struct reservation *booked, const struct manor_event *event);
 
 /* M1, and if the step was no portal's, M2 for what the bookings have now and lacked `before`. */
 void manor_check_sales (const struct manor *manor, const struct manor *before, bool is_direct);

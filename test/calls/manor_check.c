@@ -112,13 +112,18 @@ static struct need need_of (const struct manor *manor, const struct reservation 
     return need;
 }
 
-static const struct reservation *booking_of (const struct manor *manor, const struct manor_event *event)
+bool manor_is_for (const struct reservation *booked, const struct manor_event *event)
 {
     char note[16];
     (void) snprintf (note, sizeof note, "%u", event->number);
+    return bytes_equal (booked->note, bytes_text (note));
+}
+
+static const struct reservation *booking_of (const struct manor *manor, const struct manor_event *event)
+{
     for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
          booked++)
-        if (booked->state == RESERVE_STATE_CONFIRMED && bytes_equal (booked->note, bytes_text (note)))
+        if (booked->state == RESERVE_STATE_CONFIRMED && manor_is_for (booked, event))
             return booked;
     return NULL;
 }
@@ -253,10 +258,23 @@ static bool shows_hour (const struct manor_event *event, int64_t hour)
     return is_guest (event) && event->is_timed && event->first <= hour && hour < event->end;
 }
 
+static bool has_event (const struct manor *manor, const struct reservation *booked, int64_t hour)
+{
+    for (const struct manor_portal *portal = manor->portals; portal < manor->portals + MANOR_PORTALS; portal++)
+        for (const struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++)
+            if (shows_hour (event, hour) && booking_of (manor, event) == booked)
+                return true;
+    return false;
+}
+
 static void check_hall (const struct manor *manor, const struct manor *before, int64_t hour, bool is_direct)
 {
     for (const struct reservation *booked = manor->bookings; booked != NULL && booked < manor->bookings + manor->count;
          booked++) {
+        const bool returns = is_direct && earlier_self (before, booked)->stage == RESERVE_STAGE_CANCELLED;
+        for (size_t i = 0; returns && i < manor->count && has_event (manor, booked, hour); i++)
+            if (!bytes_equal (manor->bookings[i].note, booked->note) && hires_hall (manor, &manor->bookings[i], hour))
+                calls_fail ("M1: a reinstated event takes sold hours", &booked->reservation);
         if (!hires_hall (manor, booked, hour))
             continue;
         const bool is_new =
@@ -381,15 +399,6 @@ void manor_check_export (struct manor *manor, const struct manor_portal *portal)
 
 /* ---- M4 */
 
-static bool has_event (const struct manor *manor, const struct reservation *booked, int64_t hour)
-{
-    for (const struct manor_portal *portal = manor->portals; portal < manor->portals + MANOR_PORTALS; portal++)
-        for (const struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++)
-            if (shows_hour (event, hour) && booking_of (manor, event) == booked)
-                return true;
-    return false;
-}
-
 static bool may_overlap (const struct manor *manor)
 {
     for (int64_t hour = manor_hour (manor); hour < manor_hour (manor) + HOURS; hour++) {
@@ -433,6 +442,8 @@ void manor_check_conflicts (struct manor *manor)
             has_portal = has_portal || booked->has_calendar;
             is_old = is_old || booked->created_ms < manor->upgraded_ms;
         }
+        const int64_t last_night = manor_today (manor) - 1; /* it lasts until the morning */
+        is_old = is_old || (last_night <= manor->last_overbooked_night && need_of_all (manor, last_night).doubles > 2);
         if (!is_old && (!has_portal || !is_hall))
             calls_fail ("M4: a conflict is listed that the model does not see", &row->bookings->reservation);
     }

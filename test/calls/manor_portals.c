@@ -141,6 +141,7 @@ static void change_feed (struct manor *manor, struct manor_portal *portal)
             *event = (struct manor_event){
                 manor_draw (manor, 2) == 0 ? RESERVED : RESERVED + manor_draw (manor, 3), ++manor->events};
         }
+        event->has_moved = event->number == old.number;
         event->is_timed = is_timed;
         event->style = (unsigned) manor_draw (manor, 3);
         event->first = is_timed ? 24 * day + manor_draw (manor, 24) - manor->offset_h : day;

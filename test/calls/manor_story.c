@@ -161,6 +161,16 @@ static void attend (struct story *story, uint32_t method, const struct id *id)
     story->has_warned = reply != NULL && reply->has_warning;
 }
 
+/* The model knows only the present times of an event, and not those that a cancelled booking had. */
+static bool is_unmoved_event (const struct manor *manor, const struct reservation *booked)
+{
+    for (const struct manor_portal *portal = manor->portals; portal < manor->portals + MANOR_PORTALS; portal++)
+        for (const struct manor_event *event = portal->events; event < portal->events + MANOR_EVENTS; event++)
+            if (event->has_moved && manor_is_for (booked, event))
+                return false;
+    return booked->created_ms > manor->upgraded_ms && id_equal (&booked->items->offer, &manor->offers[DAY]);
+}
+
 /* Rooms are assigned before the arrival, so that a stay has one. A portal's booking keeps its dates. */
 static void change_booking (struct story *story)
 {
@@ -172,7 +182,7 @@ static void change_booking (struct story *story)
     const int64_t choice = manor_draw (manor, 10);
     if (booked->stage == RESERVE_STAGE_HELD)
         (void) manor_send (manor, METHOD_NUMBER_RESERVE_CONFIRM, &(struct reserve_confirm_request){.reservation = *id});
-    else if (booked->stage == RESERVE_STAGE_CANCELLED && !booked->has_calendar)
+    else if (booked->stage == RESERVE_STAGE_CANCELLED && (!booked->has_calendar || is_unmoved_event (manor, booked)))
         attend (story, METHOD_NUMBER_RESERVE_REINSTATE, id);
     else if (booked->stage == RESERVE_STAGE_CHECKED_IN || booked->stage == RESERVE_STAGE_COMPLETED)
         attend (story,
@@ -228,8 +238,10 @@ static void switch_overbooking (struct manor *manor)
     if (!manor->has_wing && manor_send (manor, METHOD_NUMBER_CATALOG_PATCH_OFFER,
                                 &(struct patch_offer_request){.offer = manor->offers[DOUBLE],
                                     .has_policy = true,
-                                    .policy = {.has_overbooking = true, .overbooking = !manor->overbooking}}) != NULL)
+                                    .policy = {.has_overbooking = true, .overbooking = !manor->overbooking}}) != NULL) {
         manor->overbooking = !manor->overbooking;
+        manor->last_overbooked_night = manor_today (manor) - 1;
+    }
 }
 
 static void change_set_up (struct manor *manor)

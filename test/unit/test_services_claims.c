@@ -6,17 +6,7 @@
 
 #include <cmocka.h>
 
-#include "test/support/portal_rig.h"
-#include "test/support/venue_rig.h"
-
-#define SOLD_OUT(offer, first) assert_refused (try_book (&(offer), first, 1, &(struct id){{0}}), REFUSED, "SOLD_OUT")
-
-static struct id inn (const char *names)
-{
-    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, strlen (names));
-    assert_ok (add_units (&rooms, names));
-    return rooms;
-}
+#include "test/support/claims_rig.h"
 
 static struct id house_of (const char *names)
 {
@@ -31,35 +21,6 @@ static struct id rate_on (const struct id *quota)
     put.has_quota = true;
     put.quota = *quota;
     return world_put_offer (w, &put);
-}
-
-static struct id day_hall (uint64_t from_hour, uint64_t to_hour)
-{
-    const struct id hall = venue (OFFER_KIND_HALL, 1440, 1);
-    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {60 * from_hour, 60 * to_hour}}));
-    return hall;
-}
-
-static struct id hourly_hall (void)
-{
-    const struct id hall = venue (OFFER_KIND_HALL, 60, 1);
-    assert_ok (take (&hall, "H"));
-    return hall;
-}
-
-static struct portal_event tentative (struct portal_event asked)
-{
-    asked.has_tentative = asked.tentative = true;
-    return asked;
-}
-
-static struct portal_event party_at (const char *summary, uint64_t day, uint64_t from_hour, uint64_t to_hour)
-{
-    struct portal_event party = event (NULL, summary, (int) (day - today), (int) (day - today));
-    party.has_start_minute = party.has_end_minute = true;
-    party.start_minute = from_hour * 60;
-    party.end_minute = to_hour * 60;
-    return party;
 }
 
 static void test_claims__a_guest_whose_room_is_taken_needs_another (void **state)
@@ -160,73 +121,6 @@ static void test_claims__an_unmoved_guest_gives_up_their_old_night (void **state
     (void) book (&alice, &rooms, today + 4, 1);
     assert_int_equal (IMPORT (&listing, event ("x", BOOKED, 2, 5)).conflicts, 1);
     assert_string_equal (free_nights (&rooms), "1100011111");
-}
-
-static void test_claims__events_without_a_booking_take_their_hours (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    (void) IMPORT (&listing, tentative (party_at (BOOKED, TUESDAY, 19, 22)), party_at (BLOCKED, TUESDAY + 2, 19, 22));
-    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
-    SOLD_OUT (hourly, hour_at (TUESDAY + 2, 20));
-    (void) book (&bob, &hourly, hour_at (TUESDAY, 22), 1);
-}
-
-static void test_claims__a_morning_event_takes_the_hire_that_it_overlaps (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (12, 34), listing = connect_portal (&hall, NULL);
-    assert_changes (IMPORT (&listing, party_at (BOOKED, TUESDAY, 8, 11)), 1, 0, 0, 0);
-    SOLD_OUT (hall, TUESDAY - 1);
-    (void) book (&bob, &hall, TUESDAY, 1);
-}
-
-static void test_claims__an_unbooked_event_keeps_its_hours_after_midnight (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (12, 34), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    (void) book (&bob, &hourly, hour_at (TUESDAY, 13), 1);
-    assert_changes (IMPORT (&listing, party_at (BOOKED, TUESDAY + 1, 4, 9)), 0, 0, 0, 1);
-    w->now_ms = second_at (TUESDAY + 1, 1) * 1000;
-    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY + 1, 4, 9));
-    SOLD_OUT (hourly, hour_at (TUESDAY + 1, 5));
-}
-
-static size_t listed_conflicts (bool overlaps)
-{
-    struct calendar_conflicts_reply reply;
-    assert_ok (world_read (w, METHOD_NUMBER_CALENDAR_CONFLICTS, &desk,
-        &(struct calendar_conflicts_request){.provider = hotel, .has_overlaps = overlaps, .overlaps = overlaps}));
-    world_reply (w, &calendar_conflicts_reply_type, &reply);
-    return reply.conflicts_count;
-}
-
-static void test_claims__a_clash_of_hours_is_one_conflict (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    const struct id direct = book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
-    assert_int_equal (IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22)).booked, 1);
-    assert_int_equal (listed_conflicts (false), 0);
-    assert_int_equal (listed_conflicts (true), 1);
-    assert_ok (world_resolve (w, CANCEL, &desk, &direct));
-    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22));
-    assert_int_equal (listed_conflicts (true), 0);
-}
-
-static void test_claims__a_clash_in_a_named_hall_is_listed_by_its_name (void **state)
-{
-    (void) state;
-    const struct id hourly = venue (OFFER_KIND_HALL, 60, 1);
-    struct conflicts_reply reply;
-    assert_ok (add_units (&hourly, "H"));
-    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
-    (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
-    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 17, 22));
-    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
-    world_reply (w, &conflicts_reply_type, &reply);
-    assert_int_equal (reply.conflicts_count, 1);
-    assert_true (bytes_equal (reply.conflicts->name, BYTES_LITERAL ("H")));
 }
 
 static void test_claims__the_far_end_of_a_feed_is_no_guest (void **state)
@@ -375,19 +269,6 @@ static void test_claims__another_portal_takes_over_no_booking (void **state)
     SOLD_OUT (rooms, today + 1);
 }
 
-static void test_claims__a_reinstated_event_takes_its_hours_again (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    (void) IMPORT (&listing, party_at (BOOKED, TUESDAY, 16, 21));
-    const struct id party = booking_from ((int) (TUESDAY - today));
-    assert_ok (world_call (w, METHOD_NUMBER_CALENDAR_REMOVE, &admin, &(struct calendar_request){listing}));
-    assert_ok (world_resolve (w, CANCEL, &desk, &party));
-    assert_int_equal (world_bucket (w, &hourly, hour_at (TUESDAY, 20)).free, 1);
-    assert_ok (attend (REINSTATE, &desk, &party));
-    SOLD_OUT (hourly, hour_at (TUESDAY, 20));
-}
-
 static void test_claims__a_guest_who_is_first_seen_after_midnight_has_the_night (void **state)
 {
     (void) state;
@@ -468,36 +349,6 @@ static void test_claims__the_overbooking_does_not_use_up_blocks (void **state)
     }
 }
 
-static void test_claims__a_new_zone_moves_no_booking_onto_an_event (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 12), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    const struct time_zone dubai = {.name = BYTES_LITERAL ("Asia/Dubai"), .offset_s = 14400};
-    (void) book (&bob, &hourly, hour_at (TUESDAY, 21), 1);
-    (void) IMPORT (&listing, tentative (party_at (BOOKED, TUESDAY, 19, 21)));
-    assert_refused (
-        PATCH_CLUB (.has_zone = true, .zone = dubai, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_LOCAL_TIME),
-        REFUSED, "RESOURCE_CLASH");
-}
-
-static void test_claims__the_times_of_an_event_count_against_its_own_offer (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
-    struct portal_event party = party_at (BOOKED, TUESDAY, 20, 9);
-    party.departure++;
-    (void) IMPORT (&listing, party);
-    assert_int_equal (world_bucket (w, &hall, TUESDAY + 1).free, 1);
-    assert_ok (take_with (&hall, "H", (struct resource_use){.after_minutes = 180, .day_period = {600, 1080}}));
-    SOLD_OUT (hall, TUESDAY + 1);
-    assert_int_equal (IMPORT (&listing, party, party_at (BOOKED, TUESDAY + 1, 7, 12)).booked, 1);
-    assert_int_equal (listed_conflicts (true), 1);
-    struct conflicts_reply reply;
-    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
-    world_reply (w, &conflicts_reply_type, &reply);
-    assert_int_equal (reply.conflicts_count, 1);
-}
-
 static void test_claims__a_guest_of_one_night_is_booked_after_midnight (void **state)
 {
     (void) state;
@@ -506,17 +357,6 @@ static void test_claims__a_guest_of_one_night_is_booked_after_midnight (void **s
     w->now_ms = second_at (TUESDAY + 1, 0.25) * 1000;
     assert_changes (IMPORT (&first, event ("x", BOOKED, night, night + 1)), 1, 0, 0, 0);
     assert_changes (IMPORT (&second, event ("y", BOOKED, night, night + 1)), 0, 0, 0, 1);
-}
-
-static void test_claims__a_tentative_party_keeps_its_small_hours (void **state)
-{
-    (void) state;
-    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
-    struct portal_event party = tentative (party_at (BOOKED, TUESDAY, 17, 4));
-    party.departure++;
-    w->now_ms = second_at (TUESDAY + 1, 0.5) * 1000;
-    (void) IMPORT (&listing, party);
-    SOLD_OUT (hourly, hour_at (TUESDAY + 1, 2));
 }
 
 int main (void)
@@ -532,11 +372,6 @@ int main (void)
         TEST (test_claims__a_house_counts_against_the_quota_of_all_its_rooms),
         TEST (test_claims__a_guest_who_leaves_a_house_for_one_of_its_rooms_gets_it),
         TEST (test_claims__an_unmoved_guest_gives_up_their_old_night),
-        TEST (test_claims__events_without_a_booking_take_their_hours),
-        TEST (test_claims__a_morning_event_takes_the_hire_that_it_overlaps),
-        TEST (test_claims__an_unbooked_event_keeps_its_hours_after_midnight),
-        TEST (test_claims__a_clash_of_hours_is_one_conflict),
-        TEST (test_claims__a_clash_in_a_named_hall_is_listed_by_its_name),
         TEST (test_claims__the_far_end_of_a_feed_is_no_guest),
         TEST (test_claims__the_owner_sees_and_chooses_what_a_title_means),
         TEST (test_claims__disconnecting_warns_of_guests_without_a_booking),
@@ -546,17 +381,13 @@ int main (void)
         TEST (test_claims__a_dismissal_covers_no_other_guest_or_time),
         TEST (test_claims__the_guest_after_an_early_departure_is_booked),
         TEST (test_claims__another_portal_takes_over_no_booking),
-        TEST (test_claims__a_reinstated_event_takes_its_hours_again),
         TEST (test_claims__a_guest_who_is_first_seen_after_midnight_has_the_night),
         cmocka_unit_test_setup_teardown (test_claims__the_upgrade_frees_nothing, setup_version_5, teardown),
         cmocka_unit_test_setup_teardown (
             test_claims__the_upgrade_gives_no_blocked_room_to_an_overbooked_guest, setup_version_5, teardown),
         TEST (test_claims__a_type_is_closed_where_the_portal_has_only_some_of_its_guests),
         TEST (test_claims__the_overbooking_does_not_use_up_blocks),
-        TEST (test_claims__a_new_zone_moves_no_booking_onto_an_event),
-        TEST (test_claims__the_times_of_an_event_count_against_its_own_offer),
         TEST (test_claims__a_guest_of_one_night_is_booked_after_midnight),
-        TEST (test_claims__a_tentative_party_keeps_its_small_hours),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

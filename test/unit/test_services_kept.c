@@ -322,6 +322,9 @@ static void test_kept__a_change_of_what_a_portals_request_takes_warns (void **st
     assert_refused (
         PATCH (rooms, .has_quota = true, .quota = wing, .has_ask_first = true, .ask_first = true), REFUSED, "NOT_KEPT");
     assert_true (warns_of (take (&rooms, "H"), "portal"));
+    const struct id flat = venue (OFFER_KIND_ROOM, 1440, 1);
+    (void) book (&alice, &flat, today + 1, 1);
+    assert_true (warns_of (take (&flat, "H"), "portal"));
     assert_false (warns_of (PATCH (rooms, .has_price_minor = true, .price_minor = 1), "portal"));
 }
 

@@ -6,17 +6,7 @@
 
 #include <cmocka.h>
 
-#include "test/support/portal_rig.h"
-#include "test/support/venue_rig.h"
-
-#define SOLD_OUT(offer, first) assert_refused (try_book (&(offer), first, 1, &(struct id){{0}}), REFUSED, "SOLD_OUT")
-
-static struct id inn (const char *names)
-{
-    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, strlen (names));
-    assert_ok (add_units (&rooms, names));
-    return rooms;
-}
+#include "test/support/claims_rig.h"
 
 static void test_adopt__a_portal_frees_no_night_of_a_guest_from_a_spreadsheet (void **state)
 {

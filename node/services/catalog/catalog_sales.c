@@ -255,26 +255,34 @@ const char *catalog_sales_of_portals (struct service_call *call, const struct of
     const struct former_use before = use_of (present), after = use_of (offer);
     const struct claim_view view = {.kinds = CLAIMS_OF_GUESTS | CLAIM_CLOSURE | CLAIM_BLOCK};
     char day[CALENDAR_DAY_TEXT_SIZE];
-    if (present->bucket_kind != BUCKET_KIND_NIGHT ||
+    if (!claims_exist (call, &offer->provider) ||
         (id_equal (&offer->quota, &present->quota) && covers (&before, &after) && covers (&after, &before) &&
             before.day_period.from_minute == after.day_period.from_minute &&
             before.day_period.to_minute == after.day_period.to_minute))
         return NULL;
-    const struct offer_head own = offer_head_of (call, &offer->offer);
-    struct first_claim first = {calendar_bucket (call, &own, call->time_ms), UINT64_MAX};
+    struct offer_head own;
+    offer_head_make (offer, &own);
+    struct first_claim first = {
+        schedule_minute (days_zone (call, &own.provider), call->time_ms / 1000) / SCHEDULE_DAY_MINUTES, UINT64_MAX};
     claims_each (call, &own, &view, find_first_claim, &first);
-    for (const struct quota_link *link = claims_exist (call, &own.provider) ? taken_quota_links (call, &own.provider)
-                                                                            : NULL;
-         link != NULL; link = link->next)
+    for (const struct quota_link *link = taken_quota_links (call, &own.provider); link != NULL; link = link->next)
         if (id_equal (&link->quota, &own.offer)) {
             const struct offer_head heir = offer_head_of (call, &link->offer);
             claims_each (call, &heir, &view, find_first_claim, &first);
         }
+    const struct resources *gained =
+        !covers (&before, &after) && calendar_bucket_s (&own) > 0 && !counter_is_idle (call, &own.offer)
+            ? resources_open (call, &own, &offer->use)
+            : NULL;
+    for (const struct resource_rival *rival = gained != NULL ? gained->rivals : NULL; rival != NULL;
+         rival = rival->next)
+        if (rival->next == NULL || rival->next->side != rival->side)
+            claims_each (call, &rival->side->head, &view, find_first_claim, &first);
     if (first.day == UINT64_MAX)
         return NULL;
     return service_text (call, "a portal has guests or closed dates without a booking here, the first on ",
         calendar_day_text (first.day, day),
-        "; they get the new resources, hours and quota, so check that they keep what they need", NULL, NULL, NULL);
+        "; check that they keep what they need with the new resources, hours and quota", NULL, NULL, NULL);
 }
 
 /* Yesterday's night may not be over, and buffers last up to two days. */

@@ -292,7 +292,10 @@ static void check_event (void *argument, const struct claims *owner, const struc
         return;
     const struct claim other = load_event_clash (self->call, events->head, owner->unit, event);
     if (!id_is_zero (&other.reservation))
-        add_finding (self, offer_name (self->call, &events->head->offer),
+        add_finding (self,
+            events->resources != NULL && events->resources->own.use.resources_count > 0
+                ? events->resources->own.use.resources[0]
+                : offer_name (self->call, &events->head->offer),
             (struct finding){.seconds = range_common (event->seconds, other.seconds),
                 .count = 2,
                 .bookings = {other.reservation, event->reservation}});

@@ -24,6 +24,7 @@
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/rights.h"
 #include "node/services/inventory/portal/night_set.h"
+#include "node/services/inventory/stock/claim.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/calendar.h"
 
@@ -163,11 +164,16 @@ bool portal_open_to_change (struct service_call *call, const struct calendar *ca
  * nights on sale. */
 bool portal_claims_follow (struct portal *portal);
 
-/* Drops the times that a removed calendar has kept for this booking, unless it still has their day and that calendar. */
-void portal_claims_drop_times (struct service_call *call, const struct id *calendar, const struct reservation *booked);
-
 /* For the recount: whether the claims of the calendar's guests are those of its import. */
 bool portal_claims_are_current (const struct portal *portal);
+
+/* ---- portal_times.c */
+
+/* Stores these claims of the calendar, together with the times of its bookings. */
+void portal_times_store (struct portal *portal, struct claims others);
+
+/* Moves the times that this calendar has for the booking to the booking's present offer and calendar. */
+void portal_times_follow (struct service_call *call, const struct id *calendar, const struct reservation *booked);
 
 /* ---- portal_freed.c */
 

@@ -41,7 +41,8 @@ void portal_adopt (struct portal *portal, struct calendar_stay *stay, const stru
     stay->has_reservation = true;
     stay->reservation = reservation.reservation;
     if (had_calendar && !is_own)
-        portal_claims_drop_times (portal->call, &former, &reservation);
+        portal_times_follow (portal->call, &former, &reservation);
+    portal->head = offer_head_of (portal->call, &portal->calendar.offer);
 }
 
 void portal_adopt_prepare (struct portal *portal)

@@ -2,9 +2,6 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/base/amount.h"
-#include "node/services/base/item.h"
-#include "node/services/base/rows.h"
-#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/inventory/units/load.h"
@@ -56,10 +53,7 @@ static void add_stay (struct listing *list, const struct calendar_stay *stay)
         add (list, CLAIM_GUEST, (struct calendar_nights){list->tonight, portal->today}, (struct range){0});
     if (!is_timed || (waits && count > 0))
         return;
-    if (count == 0 && portal_is_booked (portal->call, stay))
-        list->claims.list[list->claims.count++] =
-            (struct claim){CLAIM_TIMES, {stay->arrival, stay->departure}, seconds, stay->reservation};
-    else if (is_shown)
+    if (is_shown && (count > 0 || !portal_is_booked (portal->call, stay)))
         add (list, CLAIM_GUEST, (struct calendar_nights){portal->today, portal->today}, seconds);
 }
 
@@ -193,7 +187,7 @@ static struct range past_nights (const struct portal *portal)
     const struct claims stored = claims_load (portal->call, &portal->head, &portal->calendar.calendar);
     struct range past = {portal->today, portal->today};
     for (size_t i = 0; i < stored.count; i++)
-        if (stored.list[i].kind != CLAIM_TIMES)
+        if ((stored.list[i].kind & CLAIMS_OF_BOOKINGS) == 0)
             past.begin = amount_min (past.begin, stored.list[i].nights.begin);
     portal->call->arena->used = mark;
     past.begin = amount_max (past.begin, amount_less (portal->today, NIGHTS_MAX));
@@ -209,7 +203,7 @@ bool portal_claims_follow (struct portal *portal)
     const struct range past = past_nights (portal);
     const uint32_t *before = load_claimed (call, &portal->head, past);
     const struct listing list = list_claims (portal);
-    inventory_claim (call, &portal->head, &list.claims);
+    portal_times_store (portal, list.claims);
     const uint32_t *after = load_claimed (call, &portal->head, past);
     for (uint64_t night = past.begin; night < past.end; night++) /* reports still count them as not available */
         for (uint32_t rooms = after[night - past.begin]; rooms < before[night - past.begin]; rooms++)
@@ -230,43 +224,6 @@ bool portal_open_to_change (struct service_call *call, const struct calendar *ca
         portal_store (portal);
     }
     return !call->damaged;
-}
-
-/* ---- the times that outlast a calendar */
-
-static bool still_needs (const struct reservation *booked, const struct claim *times)
-{
-    for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count; i++)
-        if (booked->items[i].first <= times->nights.begin && times->nights.begin < reserve_item_end (&booked->items[i]))
-            return true;
-    return false;
-}
-
-void portal_claims_drop_times (struct service_call *call, const struct id *calendar, const struct reservation *booked)
-{
-    const size_t mark = call->arena->used;
-    for (size_t i = 0; i < booked->items_count; i++) {
-        const struct id provider = offer_head_of (call, &booked->items[i].offer).provider;
-        for (struct key at = {.len = 0}; rows_next (call->state, key_entity (TABLE_CLAIM, &provider), &at);
-             call->arena->used = mark) {
-            const struct id owner = rows_last_id (&at);
-            struct id offer;
-            if (!id_equal (&owner, calendar) || !key_read_id (key_of (&at), 1 + ID_SIZE, &offer))
-                continue;
-            struct offer_head head = offer_head_of (call, &offer);
-            struct claims claims = claims_load (call, &head, calendar);
-            size_t kept = 0;
-            for (struct claim *claim = claims.list; claim < claims.list + claims.count; claim++) {
-                const bool is_own = id_equal (&claim->reservation, &booked->reservation);
-                if (is_own)
-                    claim->kind = still_needs (booked, claim) ? CLAIM_TIMES : CLAIM_FORMER_TIMES;
-                if (claim->seconds.end > call->time_ms / 1000 && (!is_own || id_equal (&booked->calendar, calendar)))
-                    claims.list[kept++] = *claim;
-            }
-            claims.count = kept;
-            inventory_claim (call, &head, &claims);
-        }
-    }
 }
 
 /* ---- the recount */

@@ -362,10 +362,14 @@ bool portal_overlaps (const struct portal *portal, const struct calendar_stay *s
 {
     struct service_call *call = portal->call;
     const size_t mark = call->arena->used;
-    const struct offer_head host = taken_host (call, &portal->head);
-    if (!stay->has_ends_s || !stay->settled || stay->has_conflict || stay->gone || stay->ends_s <= call->time_ms / 1000)
+    struct reservation booked;
+    if (!stay->has_ends_s || !stay->settled || stay->has_conflict || stay->gone ||
+        stay->ends_s <= call->time_ms / 1000 || !load_booked (call, stay, &booked))
         return false;
-    const struct claim other = load_event_clash (call, &portal->head,
+    const struct offer_head moved = is_simple (&booked) ? offer_head_of (call, &booked.items->offer) : portal->head;
+    const struct offer_head head = offer_is_by_day (&moved) ? moved : portal->head, host = taken_host (call, &head);
+    call->arena->used = mark;
+    const struct claim other = load_event_clash (call, &head,
         portal->calendar.has_unit ? (uint32_t) portal->calendar.unit_number : CLAIM_ANY_UNIT,
         &(struct claim){.seconds = {stay->starts_s, stay->ends_s}, .reservation = stay->reservation});
     const struct resources *usual = resources_open (call, &host, NULL);

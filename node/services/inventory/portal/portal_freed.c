@@ -76,11 +76,8 @@ static void follow_booking (struct service_call *call, const struct id *id)
     struct portal portal;
     if (!reserve_load (call, id, &changed) || !changed.has_calendar)
         return;
-    if (!portal_load (call, &changed.calendar, &calendar)) {
-        portal_claims_drop_times (call, &changed.calendar, &changed);
-        return;
-    }
-    if (!portal_open_to_change (call, &calendar, &portal))
+    portal_times_follow (call, &changed.calendar, &changed);
+    if (!portal_load (call, &changed.calendar, &calendar) || !portal_open_to_change (call, &calendar, &portal))
         return;
     bool is_lacking = false, is_claimed = false;
     for (struct calendar_stay *stay = portal.import.stays;
@@ -129,7 +126,7 @@ static bool lift (struct portal *portal, const struct units_unblock_request *req
     const struct claims claims = claims_load (call, &portal->head, &portal->calendar.calendar);
     const struct claim *claim = claims.list;
     while (claim < claims.list + claims.count &&
-           (claim->kind == CLAIM_TIMES ||
+           ((claim->kind & CLAIMS_OF_BOOKINGS) != 0 ||
                !range_overlaps (claim->nights, (struct range){request->bucket, request->bucket + 1})))
         claim++;
     if (claim == claims.list + claims.count)

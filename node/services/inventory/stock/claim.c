@@ -66,6 +66,33 @@ struct claims claims_load (struct service_call *call, const struct offer_head *h
     return claims;
 }
 
+bool claims_next_offer (
+    struct service_call *call, const struct id *provider, const struct id *calendar, struct id *offer)
+{
+    struct key at = key_pair (TABLE_CLAIM, provider, offer);
+    key_id (&at, calendar);
+    while (rows_next (call->state, key_entity (TABLE_CLAIM, provider), &at)) {
+        const struct id owner = rows_last_id (&at);
+        if (id_equal (&owner, calendar))
+            return key_read_id (key_of (&at), 1 + ID_SIZE, offer);
+    }
+    return false;
+}
+
+struct claim claims_of_booking (
+    struct service_call *call, const struct id *provider, const struct id *calendar, const struct id *booking)
+{
+    const size_t mark = call->arena->used;
+    struct claim found = {0};
+    for (struct id offer = {{0}}; claims_next_offer (call, provider, calendar, &offer); call->arena->used = mark) {
+        const struct offer_head head = offer_head_of (call, &offer);
+        const struct claims row = claims_load (call, &head, calendar);
+        for (size_t i = 0; i < row.count; i++)
+            found = id_equal (&row.list[i].reservation, booking) ? row.list[i] : found;
+    }
+    return found;
+}
+
 static struct claims load_old_events (struct service_call *call, const struct key *key)
 {
     struct claims claims = {.calendar = rows_last_id (key), .unit = CLAIM_ANY_UNIT};

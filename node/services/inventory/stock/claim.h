@@ -3,7 +3,7 @@
  * Module: node/services/inventory/stock, pure; internal to the services. Ownership: plain values.
  *
  * A claim is stored whether or not it fits, and changes no counter. units/load.h decides what it keeps from being sold.
- * Each calendar has one row, and an offer with such a row has OFFER_HAS_CLAIMS. The times of a calendar's bookings stay
+ * Each calendar has one row, and one more for each offer to which the desk has moved its events, and an offer with such a row has OFFER_HAS_CLAIMS. The times of a calendar's bookings stay
  * in its row after the calendar is removed. */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_STOCK_CLAIM_H
 #define MAITRED_NODE_SERVICES_INVENTORY_STOCK_CLAIM_H
@@ -26,6 +26,7 @@ enum claim_kind {
     CLAIMS_OF_GUESTS = CLAIM_GUEST | CLAIM_TENTATIVE, /* each needs a room, even where none is free */
     CLAIMS_IF_FREE =
         CLAIM_CLOSURE | CLAIM_ECHO | CLAIM_BLOCK, /* they may repeat a booking, so they take only what is free */
+    CLAIMS_OF_BOOKINGS = CLAIM_TIMES | CLAIM_FORMER_TIMES,
     CLAIMS_ALL = CLAIMS_OF_GUESTS | CLAIMS_IF_FREE | CLAIM_TIMES,
 };
 
@@ -69,6 +70,14 @@ bool claims_exist (struct service_call *call, const struct id *provider);
 
 /* A calendar without a row has none. The list is in the arena. */
 struct claims claims_load (struct service_call *call, const struct offer_head *head, const struct id *calendar);
+
+/* Advances *offer, which begins as zero, to the provider's next one on which the calendar has claims. */
+bool claims_next_offer (
+    struct service_call *call, const struct id *provider, const struct id *calendar, struct id *offer);
+
+/* The times of a booking's event, also former ones. Their `reservation` is zero if it has none. */
+struct claim claims_of_booking (
+    struct service_call *call, const struct id *provider, const struct id *calendar, const struct id *booking);
 
 /* The stored form, in the arena. It is empty if there are no claims. */
 struct bytes claims_pack (struct service_call *call, const struct claims *claims);

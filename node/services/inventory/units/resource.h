@@ -181,6 +181,10 @@ struct opening_period resource_kept_hours (
 /* Whether the stays to which a solved change gives other units find these free for the hours that they keep. */
 bool resource_kept_fit (struct units_change *change);
 
+/* Whether the booking could have this unit, or the whole offer, at the times of its portal's event on these days. */
+bool resource_event_fits (
+    const struct resources *resources, const struct id *reservation, uint32_t unit, struct range days);
+
 /* For a reply: sets `hours`. */
 void resource_kept_show (struct service_call *call, struct reservation *shown);
 

@@ -79,6 +79,8 @@ static void check_item (struct service_call *call, const struct units_demand *de
     resources->demand = demand;
     load_mark (resources, RESOURCE_WHOLE, (struct range){item->begin, item->begin + item->taken}, taken);
     load_rows (call, &demand->reservation, &had);
+    taken[0] = taken[0] || !resource_event_fits (resources, &demand->reservation, RESOURCE_WHOLE,
+                               (struct range){item->begin, item->begin + item->taken});
     for (uint64_t i = 0; i < item->taken && problem->verdict == UNITS_FITS; i++)
         if (taken[i] && !has_bucket (&had, &item->offer, item->begin + i))
             *problem = (struct units_problem){

@@ -183,14 +183,31 @@ struct opening_period resource_kept_hours (
     return hours;
 }
 
+bool resource_event_fits (
+    const struct resources *resources, const struct id *reservation, uint32_t unit, struct range days)
+{
+    struct service_call *call = resources->call;
+    const struct offer_head *head = &resources->own.head;
+    const struct key key = key_entity (TABLE_RESERVATION, reservation);
+    const size_t mark = call->arena->used;
+    struct reservation booked;
+    struct claim event = {0};
+    struct range day;
+    if (!call->for_portal && offer_is_by_day (head) && claims_exist (call, &head->provider) &&
+        service_load (call, &key, &reservation_type, &booked) && booked.has_calendar)
+        event = claims_of_booking (call, &head->provider, &booked.calendar, reservation);
+    call->arena->used = mark;
+    if (event.seconds.end <= call->time_ms / 1000 || !range_overlaps (event.nights, days))
+        return true;
+    struct resources timed = resources_at_times (resources, event.seconds, &day);
+    timed.demand = &(struct units_demand){.reservation = *reservation};
+    return resources_first_taken (&timed, unit, day) == day.end;
+}
+
 static bool stay_fits (const struct units_stay *stay, const struct former_use *former, uint32_t unit)
 {
     struct resources kept = *stay->board->resources;
     const struct range days = {stay->now.begin, stay->now.end};
-    struct units_occupant stored;
-    if (units_occupant_next (kept.call, &kept.own.head.offer, unit, days.begin, &stored) && stored.begin < days.end &&
-        id_equal (&stored.reservation, &stay->now.reservation))
-        return true;
     kept.demand = &(struct units_demand){.reservation = stay->now.reservation};
     kept.own.use.has_day_period = true;
     kept.own.use.day_period = former->day_period;
@@ -201,18 +218,32 @@ static bool stay_fits (const struct units_stay *stay, const struct former_use *f
     return true;
 }
 
+static bool unit_fits (const struct units_stay *stay, const struct resource_users *users, uint32_t unit)
+{
+    const struct resources *resources = stay->board->resources;
+    const struct range days = {stay->now.begin, stay->now.end};
+    struct units_occupant stored;
+    if (units_occupant_next (resources->call, &resources->own.head.offer, unit, days.begin, &stored) &&
+        stored.begin < days.end && id_equal (&stored.reservation, &stay->now.reservation))
+        return true;
+    for (size_t i = 0; i < users->former_count; i++)
+        if (!stay_fits (stay, &users->former[i], unit))
+            return false;
+    return resource_event_fits (resources, &stay->now.reservation, unit, days);
+}
+
 bool resource_kept_fit (struct units_change *change)
 {
     for (const struct units_board *board = change->boards; board != NULL; board = board->next) {
-        struct resource_users users = {0};
-        if (board->resources != NULL && offer_is_by_day (&board->head))
-            resource_users_load (change->call, &board->head.provider, &users);
-        for (size_t i = 0; i < users.former_count; i++)
-            for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
-                for (size_t k = 0; k < stay->now.units.count && change->problem.verdict == UNITS_FITS; k++)
-                    if (!stay_fits (stay, &users.former[i], stay->now.units.numbers[k]))
-                        change->problem = (struct units_problem){
-                            .verdict = UNITS_RESOURCE_TAKEN, .offer = board->head.offer, .bucket = stay->now.begin};
+        struct resource_users users;
+        if (board->resources == NULL || !offer_is_by_day (&board->head))
+            continue;
+        resource_users_load (change->call, &board->head.provider, &users);
+        for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
+            for (size_t k = 0; k < stay->now.units.count && change->problem.verdict == UNITS_FITS; k++)
+                if (!unit_fits (stay, &users, stay->now.units.numbers[k]))
+                    change->problem = (struct units_problem){
+                        .verdict = UNITS_RESOURCE_TAKEN, .offer = board->head.offer, .bucket = stay->now.begin};
     }
     return change->problem.verdict == UNITS_FITS;
 }
