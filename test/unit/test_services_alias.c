@@ -365,6 +365,17 @@ static void test_services_alias__the_password_ends_a_link_to_an_administrators_a
     assert_reason (redeem (4), "BAD_CODE");
 }
 
+static void test_services_alias__an_administrator_who_tidies_capitals_redirects_nothing (void **state)
+{
+    (void) state;
+    struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("thief@example.com")}};
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    save_address ("THIEF@example.com");
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    assert_true (link_goes_to ("ida@example.com"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
 int main (void)
@@ -384,6 +395,7 @@ int main (void)
         TEST (the_former_address_takes_the_place_of_one_that_waits),
         TEST (an_administrator_removes_an_address_that_waits),
         TEST (the_password_confirms_after_a_session_and_during_a_reset_mail),
+        TEST (an_administrator_who_tidies_capitals_redirects_nothing),
         TEST (the_password_ends_a_link_to_an_administrators_address),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

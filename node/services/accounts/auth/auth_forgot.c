@@ -107,12 +107,23 @@ static void redirect_links (struct service_call *call, struct user_record *user,
     user->has_mail_reset = user->has_mail_reset || !trusted;
 }
 
+static bool is_respelling (struct bytes a, struct bytes b)
+{
+    for (size_t i = 0; a.len == b.len && i < a.len; i++)
+        if (a.data[i] != b.data[i] &&
+            ((a.data[i] ^ b.data[i]) != ' ' || (a.data[i] | ' ') < 'a' || (a.data[i] | ' ') > 'z'))
+            return false;
+    return a.len == b.len;
+}
+
 void auth_address_changes (struct service_call *call, struct user_record *user, struct bytes email)
 {
     bool is_confirmed = bytes_equal (email, auth_login_email (user)),
          is_own = id_equal (&call->principal.id, &user->user);
     struct mail_reset *reset = &user->mail_reset;
     user->confirmation.open = false;
+    if (!is_own && is_respelling (email, user->profile.email)) /* tidying the letter case vouches for nothing */
+        return;
     if (is_own && is_overridden (reset) && call->rules >= RULES_6) {
         reset->override_email = reset->has_override_email ? reset->override_email : user->profile.email;
         reset->has_override_email = !bytes_equal (email, reset->override_email);
@@ -136,7 +147,8 @@ void auth_address_confirm (struct service_call *call, struct user_record *user, 
         (mails_confirmed (call, user) || reset->has_override_email) && !bytes_equal (former, user->profile.email);
     user->has_login_email = differs && !by_password;
     user->login_email = former;
-    if (differs && by_password)
+    if (call->rules >= RULES_5 && user->has_confirmed_email && !user->has_login_email &&
+        !bytes_equal (former, user->profile.email))
         auth_mail_notify_former (call, user, former);
     if (by_password && (differs || reset->has_override_email))
         auth_forget_code (user);
