@@ -37,9 +37,9 @@ static size_t write_feed (const struct manor_event events[MANOR_FEED_EVENTS], ch
             continue;
         len += (size_t) snprintf (text + len, TEXT_SIZE - len,
             "BEGIN:VEVENT\r\nUID:%u@portal.test\r\nDESCRIPTION:%u\r\nSUMMARY:%s\r\n%s", event->number, event->number,
-            event->meaning == BLOCKED       ? "Not available"
-            : event->meaning == SHOWN_TAKEN ? "CLOSED - Not available"
-                                            : "Reserved",
+            event->meaning == BLOCKED                             ? "Not available"
+            : event->meaning == SHOWN_TAKEN || event->hides_guest ? "CLOSED - Not available"
+                                                                  : "Reserved",
             event->meaning == TENTATIVE ? "STATUS:TENTATIVE\r\n" : "");
         len += write_time (text + len, TEXT_SIZE - len, "DTSTART", event, event->first);
         len += write_time (text + len, TEXT_SIZE - len, "DTEND", event, event->end);

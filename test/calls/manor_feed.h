@@ -18,7 +18,8 @@ struct manor_event {
     int64_t first, end; /* nights; with `is_timed`, hours since 1970 */
     bool is_timed;
     bool has_moved;
-    unsigned style; /* the zone in which its times are written */
+    bool hides_guest; /* a timed one has the title of SHOWN_TAKEN */
+    unsigned style;   /* the zone in which its times are written */
     uint64_t
         unclear; /* bits, from its first night on: our export was closed when it appeared, so it looks like an echo */
 };

@@ -143,6 +143,7 @@ static void change_feed (struct manor *manor, struct manor_portal *portal)
         }
         event->has_moved = event->number == old.number;
         event->is_timed = is_timed;
+        event->hides_guest = is_timed && event->number % 3 == 0 && manor_is_upgraded (manor);
         event->style = (unsigned) manor_draw (manor, 3);
         event->first = is_timed ? 24 * day + manor_draw (manor, 24) - manor->offset_h : day;
         event->end = event->first + 1 + manor_draw (manor, is_timed ? 6 : 3);

@@ -161,6 +161,20 @@ static void test_claims__an_event_is_not_assigned_to_a_hall_whose_evening_is_sol
     assert_int_equal (assign (&party, "H"), REFUSED);
 }
 
+static void test_claims__hours_that_are_only_shown_as_taken_are_a_party (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), hourly = hourly_hall (), listing = connect_portal (&hall, NULL);
+    struct portal_event fair = party_at (CLOSED, TUESDAY + 4, 9, 22);
+    fair.departure++;
+    (void) import (&listing, NULL, 0);
+    (void) book (&alice, &hall, TUESDAY, 1);
+    assert_changes (IMPORT (&listing, party_at (CLOSED, TUESDAY, 19, 22), party_at (CLOSED, TUESDAY + 2, 19, 22), fair),
+        2, 0, 0, 1);
+    for (uint64_t day = TUESDAY; day <= TUESDAY + 4; day += 2)
+        SOLD_OUT (hourly, hour_at (day, 20));
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -176,6 +190,7 @@ int main (void)
         TEST (test_claims__a_tentative_party_keeps_its_small_hours),
         TEST (test_claims__an_events_times_go_with_its_booking),
         TEST (test_claims__an_event_is_not_assigned_to_a_hall_whose_evening_is_sold),
+        TEST (test_claims__hours_that_are_only_shown_as_taken_are_a_party),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

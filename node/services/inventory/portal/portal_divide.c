@@ -8,6 +8,7 @@
 #define HORIZON_DAYS_MIN 300 /* from here on, a closure may grow because the feed reaches a day further each day */
 #define FAR_END_DAYS_MIN 364 /* no portal's feed ends earlier because of its own horizon */
 #define FAR_END_MS (2 * UINT64_C (86400000)) /* within which a horizon moves on, in any zone */
+#define SHORTEST_DAY_S (23 * UINT64_C (3600))
 #define ECHO_DAYS 180     /* so far ahead, a portal that repeats our export is expected to repeat all of it */
 #define STALE_MS 86400000 /* by then a portal has read our export again */
 
@@ -138,6 +139,7 @@ static void add_run (struct division *work, const struct portal_period *event, s
             .uid = whole ? event->uid : (event->uid + 2 * run.begin) | 1,
             .arrival = whole ? event->arrival : run.begin,
             .departure = run.end,
+            .seconds = whole ? event->seconds : (struct range){0},
             .note = event->note,
             .divided = true};
 }
@@ -182,10 +184,20 @@ static bool is_end_moving (struct portal *portal, uint64_t end)
     return portal->call->time_ms < taken->far_end_ms + FAR_END_MS;
 }
 
+/* An export has only dates, which a portal may write as times. Fewer hours than a day has are one party's. */
+static bool is_party (const struct portal *portal, const struct portal_period *event)
+{
+    return portal->import.converted && event->seconds.end > 0 &&
+           event->seconds.end - event->seconds.begin < SHORTEST_DAY_S;
+}
+
 void portal_divide (struct portal *portal, struct portal_feed *feed)
 {
     const struct night_set none = {0};
     struct calendar_taken *taken = &portal->import.taken;
+    for (struct portal_period *event = feed->periods; event < feed->periods + feed->count; event++)
+        if (event->claim == PORTAL_TAKEN && is_party (portal, event))
+            event->claim = PORTAL_STAY;
     struct division work = {.portal = portal, .feed = feed, .shown = portal_feed_nights (portal, feed, PORTAL_TAKEN)};
     /* At the first fetch, nights that both sides have are a double booking, or a booking to take over. */
     if (portal->calendar.has_key && !feed->first && work.shown.runs_count + taken->echoes.runs_count > 0)
