@@ -328,6 +328,29 @@ static void test_kept__a_change_of_what_a_portals_request_takes_warns (void **st
     assert_false (warns_of (PATCH (rooms, .has_price_minor = true, .price_minor = 1), "portal"));
 }
 
+static void test_kept__a_new_zone_has_the_portals_fetched (void **state)
+{
+    (void) state;
+    const struct id hall = venue (OFFER_KIND_HALL, 1440, 1), listing = connect_portal (&hall, NULL);
+    (void) import (&listing, NULL, 0);
+    assert_false (read_calendar (&admin, &listing).requested);
+    assert_ok (move_to_dubai ());
+    assert_true (read_calendar (&admin, &listing).requested);
+}
+
+static void test_kept__naming_a_requested_room_that_a_house_takes_warns (void **state)
+{
+    (void) state;
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1), house = venue (OFFER_KIND_ROOM, 1440, 1),
+                    listing = connect_portal (&rooms, NULL);
+    struct units_change_reply reply;
+    assert_ok (take (&house, "A"));
+    (void) IMPORT (&listing, event ("x", "Tentative", 1, 2));
+    assert_ok (add_units (&rooms, "A"));
+    world_reply (w, &units_change_reply_type, &reply);
+    assert_true (reply.has_warning);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -350,6 +373,8 @@ int main (void)
         TEST (test_kept__an_offer_that_may_replace_another_names_its_portal),
         TEST (test_kept__two_undone_check_outs_do_not_share_a_room),
         TEST (test_kept__a_change_of_what_a_portals_request_takes_warns),
+        TEST (test_kept__a_new_zone_has_the_portals_fetched),
+        TEST (test_kept__naming_a_requested_room_that_a_house_takes_warns),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -175,6 +175,21 @@ static void test_claims__hours_that_are_only_shown_as_taken_are_a_party (void **
         SOLD_OUT (hourly, hour_at (day, 20));
 }
 
+static void test_claims__an_event_is_not_reinstated_into_the_next_days_hire (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
+    struct portal_event shown = party_at (BOOKED, TUESDAY, 17, 9);
+    shown.departure++;
+    (void) hourly_hall ();
+    (void) IMPORT (&listing, shown);
+    const struct id party = booking_from ((int) (TUESDAY - today));
+    (void) import (&listing, NULL, 0);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {420, 1080}}));
+    (void) book (&bob, &hall, TUESDAY + 1, 1);
+    assert_refused (attend (REINSTATE, &desk, &party), REFUSED, "SOLD_OUT");
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -191,6 +206,7 @@ int main (void)
         TEST (test_claims__an_events_times_go_with_its_booking),
         TEST (test_claims__an_event_is_not_assigned_to_a_hall_whose_evening_is_sold),
         TEST (test_claims__hours_that_are_only_shown_as_taken_are_a_party),
+        TEST (test_claims__an_event_is_not_reinstated_into_the_next_days_hire),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

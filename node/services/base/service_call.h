@@ -41,6 +41,7 @@ struct freed_offers {
     size_t count;
     struct id offers[8];
     struct id set_up;        /* a provider whose set-up has changed, which can free nights of any offer; or zero */
+    struct id rezoned;       /* a provider that has got another time zone, or zero */
     uint64_t begin_s, end_s; /* all that it has freed, of any offer, lies between them; both 0: unknown */
     size_t portal_bookings_count;
     struct id portal_bookings

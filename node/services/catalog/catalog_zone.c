@@ -287,5 +287,7 @@ bool catalog_zone_change (struct service_call *call, const struct put_provider_r
     if (has_hours && call->rules >= RULES_6 && (closed.keeps_local_time || !request->has_bookings_keep))
         note_change (draft, change.provider);
     draft_end (call, draft);
+    if (!call->answered && call->freed != NULL)
+        call->freed->rezoned = present->provider;
     return !call->answered && !call->damaged;
 }

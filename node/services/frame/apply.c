@@ -150,7 +150,8 @@ static void settle_inventory (struct service_call *call, struct final_check *che
 {
     const struct freed_offers *freed = call->freed;
     check_growth (check, call);
-    if (freed->count + freed->portal_bookings_count > 0 || !id_is_zero (&freed->set_up))
+    if (freed->count + freed->portal_bookings_count > 0 || !id_is_zero (&freed->set_up) ||
+        !id_is_zero (&freed->rezoned))
         as_node (call, portal_claim_freed);
     final_check_restart (check);
     if (!call->has_room && !is_timer)

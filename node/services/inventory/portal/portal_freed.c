@@ -99,6 +99,20 @@ static void follow_booking (struct service_call *call, const struct id *id)
     portal_store (&portal);
 }
 
+/* In another zone, the times in a feed are other instants, or fall on other days. */
+static void fetch_again (struct service_call *call, const struct id *provider)
+{
+    struct id *ids;
+    for (size_t i = 0, count = portal_ids (call, provider, NULL, &ids), mark = call->arena->used; i < count;
+         i++, call->arena->used = mark) {
+        struct calendar calendar;
+        if (portal_load (call, &ids[i], &calendar) && calendar.has_url && !calendar.requested) {
+            portal_request_fetch (call, &calendar);
+            portal_store_calendar (call, &calendar);
+        }
+    }
+}
+
 void portal_claim_freed (struct service_call *call)
 {
     const struct freed_offers freed = *call->freed;
@@ -110,6 +124,8 @@ void portal_claim_freed (struct service_call *call)
     for (size_t i = 0; i < freed.count && !call->damaged; i++)
         if (offer_head_load (call, &freed.offers[i], &head))
             offer_to_calendars (call, &head.provider, &head.offer, days, &opened);
+    if (!id_is_zero (&freed.rezoned))
+        fetch_again (call, &freed.rezoned);
     if (!id_is_zero (&freed.set_up))
         offer_to_calendars (call, &freed.set_up, NULL, all, &opened);
     for (size_t i = 0; i < freed.portal_bookings_count && !call->damaged; i++, call->arena->used = mark)

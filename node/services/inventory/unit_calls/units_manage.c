@@ -215,6 +215,27 @@ static bool check_new_units (
     return true;
 }
 
+static void see_claim (void *argument, const struct claims *owner, const struct claim *claim)
+{
+    (void) owner;
+    (void) claim;
+    *(bool *) argument = true;
+}
+
+/* The first names can reveal that another offer has sold the room of a portal's guest. */
+static const char *warn_of_claims (struct service_call *call, const struct offer_head *head)
+{
+    const struct units_add_request *request = call->request;
+    bool has_guest = false;
+    if (!units_offer_has_some (call, head))
+        claims_each (call, head, &(struct claim_view){.kinds = CLAIMS_OF_GUESTS}, see_claim, &has_guest);
+    for (size_t i = 0; has_guest && i < request->units_count; i++)
+        if (resource_is_named (call, &head->provider, request->units[i].name))
+            return "another offer takes these units, and a portal has guests without a booking here; check that they "
+                   "still have a room";
+    return NULL;
+}
+
 void units_add_apply (struct service_call *call)
 {
     const struct units_add_request *request = call->request;
@@ -228,6 +249,7 @@ void units_add_apply (struct service_call *call)
     if (!check_new_units (call, &head, &layout) || !check_not_quota (call, &head) ||
         !plan_resize (call, &head.offer, (int64_t) request->units_count, &resizing))
         return;
+    const char *warning = warn_of_claims (call, &head);
     if (layout.since_ms == UINT64_MAX) {
         bool idle = counter_is_idle (call, &head.offer);
         layout.since_ms = !idle && calendar_has_past (call, &head) ? call->time_ms : 0;
@@ -243,7 +265,7 @@ void units_add_apply (struct service_call *call)
     units_layout_store (call, &head.offer, &layout);
     commit_resize (call, &resizing);
     (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider, .frees_units = true});
-    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption), NULL);
+    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption), warning);
 }
 
 /* ---- Update */

@@ -3,7 +3,7 @@
 #include "node/services/base/item.h"
 #include "node/services/base/rows.h"
 #include "node/services/inventory/stock/taken.h"
-#include "node/services/inventory/units/resource.h"
+#include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/units_board.h"
 
 static struct key row_key (const struct former_use *former, struct range buckets, const struct id *reservation)
@@ -183,6 +183,22 @@ struct opening_period resource_kept_hours (
     return hours;
 }
 
+/* Whether the offer itself is free on the further days that the times reach into. */
+static bool reach_fits (
+    struct service_call *call, const struct offer_head *head, const struct claim *event, struct range days)
+{
+    const struct range reached = resource_days_during (call, head, event->seconds);
+    for (uint64_t day = reached.begin; day < reached.end; day++) {
+        struct load load = {0};
+        if (day < days.begin || day >= days.end)
+            inventory_load (
+                call, head, RESOURCE_WHOLE, (struct range){day, day + 1}, &(struct load_view){.is_exact = true}, &load);
+        if (load.sold > 0 && load.stock_left <= 0)
+            return false;
+    }
+    return true;
+}
+
 bool resource_event_fits (
     const struct resources *resources, const struct id *reservation, uint32_t unit, struct range days)
 {
@@ -201,7 +217,8 @@ bool resource_event_fits (
         return true;
     struct resources timed = resources_at_times (resources, event.seconds, &day);
     timed.demand = &(struct units_demand){.reservation = *reservation};
-    return resources_first_taken (&timed, unit, day) == day.end;
+    return resources_first_taken (&timed, unit, day) == day.end &&
+           (unit != RESOURCE_WHOLE || reach_fits (call, head, &event, days));
 }
 
 static bool stay_fits (const struct units_stay *stay, const struct former_use *former, uint32_t unit)
