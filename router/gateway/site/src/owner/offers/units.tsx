@@ -11,7 +11,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
-import { toast } from "@/ui/toast";
+import { toastReply } from "@/ui/toast";
 import { removeUnit } from "../parts/ask-first";
 import { counted, type Noun } from "../parts/nouns";
 import { FormSection, Section } from "../parts/section";
@@ -101,9 +101,10 @@ export function Units({ offer }: { offer: Offer }) {
   const query = useQuery(() => readAll("/v1/providers/{provider}/units", params, page => page.units), [offer.id]);
   const add = async () => {
     const units = unitNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
-    const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer: offer.id }, { units });
+    const { unassigned, warning } = await write("post", "/v1/offers/{offer}/units", { offer: offer.id }, { units });
     change({ names: "" });
-    toast(
+    toastReply(
+      { warning },
       sentences(
         t("{units} added.", { units: counted(units.length, noun) }),
         unassigned && t("Bookings without a {noun}: {count}.", { ...noun, count: unassigned }),
