@@ -315,6 +315,21 @@ static void test_services_alias__the_former_address_takes_the_place_of_one_that_
     assert_true (link_goes_to ("ida@example.com"));
 }
 
+static void test_services_alias__of_two_addresses_that_sessions_confirm_in_a_wait_neither_counts (void **state)
+{
+    (void) state;
+    lose_session ();
+    for (int confirms = 0; confirms < 2; confirms++) {
+        save_address (confirms ? "newer@example.com" : "new@example.com");
+        if (confirms)
+            confirm_address (0);
+        w->now_ms += 72 * HOUR_MS;
+        assert_true (link_goes_to (""));
+    }
+    save_address ("Ida@example.com");
+    assert_true (link_goes_to ("Ida@example.com"));
+}
+
 static void test_services_alias__an_administrator_removes_an_address_that_waits (void **state)
 {
     (void) state;
@@ -395,6 +410,7 @@ int main (void)
         TEST (the_former_address_takes_the_place_of_one_that_waits),
         TEST (an_administrator_removes_an_address_that_waits),
         TEST (the_password_confirms_after_a_session_and_during_a_reset_mail),
+        TEST (of_two_addresses_that_sessions_confirm_in_a_wait_neither_counts),
         TEST (an_administrator_who_tidies_capitals_redirects_nothing),
         TEST (the_password_ends_a_link_to_an_administrators_address),
     };

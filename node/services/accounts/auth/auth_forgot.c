@@ -8,11 +8,12 @@
  *   4. A link outlasts the limit on requests, so whoever uses up an account's requests leaves its owner a valid link.
  *   5. An address that the user has changed gets no link for ADDRESS_WAIT_MS: a stolen session is not a password.
  *      If the password changes during that wait, the address never gets one: a thief may have entered it.
- *      An administrator's address, or the former one, also takes its place and its confirmation.
+ *      An administrator's address, or the former one, also takes its place and its confirmation. If any other
+ *      replaces it once it is confirmed, either may be a thief's, and neither gets links.
  *   6. From cluster version 5 on, links go to the login address if there is one. Only the password or an administrator
  *      replaces that. An account without a password cannot redirect its links at all.
  *   7. From version 6 on, the address that an administrator put in its place is no easier to replace.
- *   8. A confirmed address of an account with a password gets links, at the latest after the wait, unless 7 applies.
+ *   8. A confirmed address of an account with a password gets links, at the latest after the wait, unless 5 or 7 applies.
  */
 #include "node/services/accounts/auth/auth.h"
 
@@ -25,6 +26,7 @@
 #define REQUEST_GAP_MS 60000 /* a second click must not end the link that is on its way */
 #define ADDRESS_WAIT_MS (72 * HOUR_MS)
 #define NEVER_MS UINT64_C (253402300799000)  /* the end of the year 9999 */
+#define DISPUTED_MS (NEVER_MS - 1000)        /* a wait that no session can end or begin again */
 #define NEW_ACCOUNT_MS HOUR_MS               /* in which an address counts at once */
 #define RESET_TASKS_MAX (WORK_TASKS_MAX / 4) /* anonymous callers leave the rest to payments and bookings */
 #define SPARE_TASKS 128                      /* and never take the last places */
@@ -72,6 +74,16 @@ bool auth_may_reset_by_mail (const struct service_call *call, const struct user_
            call->time_ms >= user->mail_reset.address_from_ms;
 }
 
+/* The same in any letter case. */
+static struct bytes address_digest (struct service_call *call, struct bytes email)
+{
+    uint8_t *lower = service_alloc (call, email.len + 1);
+    for (size_t i = 0; i < email.len; i++)
+        lower[i] =
+            (uint8_t) (email.data[i] >= 'A' && email.data[i] <= 'Z' ? email.data[i] + ('a' - 'A') : email.data[i]);
+    return auth_digest (call, bytes_of (lower, email.len));
+}
+
 static bool is_waiting (const struct service_call *call, const struct mail_reset *reset)
 {
     return call->time_ms < reset->address_from_ms && reset->address_from_ms != NEVER_MS;
@@ -97,7 +109,7 @@ static void redirect_links (struct service_call *call, struct user_record *user,
     if (call->rules >= RULES_6 && !is_waiting (call, reset)) {
         reset->has_former_digest = !trusted && auth_may_reset_by_mail (call, user);
         reset->former_digest =
-            reset->has_former_digest ? auth_digest (call, contact_of (call, user).email) : reset->former_digest;
+            reset->has_former_digest ? address_digest (call, contact_of (call, user).email) : reset->former_digest;
     }
     if (reset->mailed)
         auth_forget_code (user);
@@ -107,30 +119,27 @@ static void redirect_links (struct service_call *call, struct user_record *user,
     user->has_mail_reset = user->has_mail_reset || !trusted;
 }
 
-static bool is_respelling (struct bytes a, struct bytes b)
-{
-    for (size_t i = 0; a.len == b.len && i < a.len; i++)
-        if (a.data[i] != b.data[i] &&
-            ((a.data[i] ^ b.data[i]) != ' ' || (a.data[i] | ' ') < 'a' || (a.data[i] | ' ') > 'z'))
-            return false;
-    return a.len == b.len;
-}
-
 void auth_address_changes (struct service_call *call, struct user_record *user, struct bytes email)
 {
     bool is_confirmed = bytes_equal (email, auth_login_email (user)),
          is_own = id_equal (&call->principal.id, &user->user);
     struct mail_reset *reset = &user->mail_reset;
     user->confirmation.open = false;
-    if (!is_own && is_respelling (email, user->profile.email)) /* tidying the letter case vouches for nothing */
-        return;
+    if (!is_own && bytes_equal (address_digest (call, email), address_digest (call, user->profile.email)))
+        return; /* tidying the letter case vouches for nothing */
     if (is_own && is_overridden (reset) && call->rules >= RULES_6) {
         reset->override_email = reset->has_override_email ? reset->override_email : user->profile.email;
         reset->has_override_email = !bytes_equal (email, reset->override_email);
         return;
     }
     const bool is_former =
-        is_waiting (call, reset) && email.len > 0 && bytes_equal (reset->former_digest, auth_digest (call, email));
+        is_waiting (call, reset) && email.len > 0 && bytes_equal (reset->former_digest, address_digest (call, email));
+    if (is_waiting (call, reset) && is_own && !is_former && call->rules >= RULES_6 &&
+        (user->has_confirmed_email || reset->address_from_ms == DISPUTED_MS)) {
+        user->has_confirmed_email = user->has_login_email = false;
+        reset->address_from_ms = DISPUTED_MS;
+        return;
+    }
     if (is_former || (is_waiting (call, reset) && !is_own && !is_confirmed))
         drop_waiting_address (call, user);
     if (!mails_confirmed (call, user) || !is_own || (is_confirmed && user->mail_reset.address_from_ms == NEVER_MS))
