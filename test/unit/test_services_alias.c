@@ -391,6 +391,17 @@ static void test_services_alias__an_administrator_who_tidies_capitals_redirects_
     assert_true (link_goes_to ("ida@example.com"));
 }
 
+static void test_services_alias__a_new_password_ends_the_link_that_confirms_a_waiting_address (void **state)
+{
+    (void) state;
+    struct reset_password_request password = {.login = IDA, .password = AUTH_NO_SECRET};
+    struct issue_reset_request issue = {auth_user_id (IDA), BYTES_LITERAL ("0123456789abcdef0123456789abcdef")};
+    lose_session ();
+    as_ida (METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, &(struct get_profile_request){IDA});
+    assert_int_equal (call (METHOD_NUMBER_AUTH_RESET_PASSWORD, &password, BYTES_LITERAL (HASH)), STATUS_OK);
+    assert_reason (world_call (w, METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION, &node, &issue), "WRONG_STATE");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
 int main (void)
@@ -410,6 +421,7 @@ int main (void)
         TEST (the_former_address_takes_the_place_of_one_that_waits),
         TEST (an_administrator_removes_an_address_that_waits),
         TEST (the_password_confirms_after_a_session_and_during_a_reset_mail),
+        TEST (a_new_password_ends_the_link_that_confirms_a_waiting_address),
         TEST (of_two_addresses_that_sessions_confirm_in_a_wait_neither_counts),
         TEST (an_administrator_who_tidies_capitals_redirects_nothing),
         TEST (the_password_ends_a_link_to_an_administrators_address),

@@ -93,7 +93,7 @@ static bool is_waiting (const struct service_call *call, const struct mail_reset
 static void drop_waiting_address (const struct service_call *call, struct user_record *user)
 {
     user->mail_reset.address_from_ms = NEVER_MS;
-    user->mail_reset.has_former_digest = false;
+    user->mail_reset.has_former_digest = user->confirmation.open = false;
     if (mails_confirmed (call, user))
         user->has_confirmed_email = user->has_login_email = false;
 }
