@@ -480,9 +480,10 @@ void manor_check_parties (const struct manor *manor, const struct manor *before,
         const struct reservation *old = earlier_self (before, booked);
         const bool is_record = offer_of (manor, &booked->items->offer) < DAY && /* of a stay that ended before today */
                                (int64_t) (booked->items->first + booked->items->count) < manor_today (manor);
-        const unsigned units = (old->stage == RESERVE_STAGE_CONFIRMED || old->items_count == 0) && !is_record
-                                   ? checked_in_to (manor, booked)
-                                   : 0;
+        const unsigned units =
+            ((old->stage == RESERVE_STAGE_CONFIRMED && !old->has_stages) || old->items_count == 0) && !is_record
+                ? checked_in_to (manor, booked)
+                : 0;
         for (const struct reservation *other = manor->bookings;
              units != 0 && other != NULL && other < manor->bookings + manor->count; other++)
             if (other != booked && (units & checked_in_to (manor, other) & (has_warned ? 7 : ~0U)) != 0)

@@ -351,6 +351,18 @@ static void test_kept__naming_a_requested_room_that_a_house_takes_warns (void **
     assert_true (reply.has_warning);
 }
 
+static void test_kept__a_guest_stays_in_the_room_when_a_new_zone_turns_the_date_back (void **state)
+{
+    (void) state;
+    const struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (add_units (&rooms, "A"));
+    const struct id late = book (&alice, &rooms, TUESDAY, 1), next = book (&bob, &rooms, TUESDAY + 1, 1);
+    go_to (TUESDAY + 1, 0.5);
+    assert_ok (attend (CHECK_IN, &desk, &next));
+    assert_ok (PATCH_CLUB (.has_zone = true, .zone = {.name = BYTES_LITERAL ("America/Lima"), .offset_s = -18000}));
+    assert_int_equal (attend (CHECK_IN, &desk, &late), REFUSED);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -375,6 +387,7 @@ int main (void)
         TEST (test_kept__a_change_of_what_a_portals_request_takes_warns),
         TEST (test_kept__a_new_zone_has_the_portals_fetched),
         TEST (test_kept__naming_a_requested_room_that_a_house_takes_warns),
+        TEST (test_kept__a_guest_stays_in_the_room_when_a_new_zone_turns_the_date_back),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

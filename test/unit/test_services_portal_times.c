@@ -190,6 +190,20 @@ static void test_claims__an_event_is_not_reinstated_into_the_next_days_hire (voi
     assert_refused (attend (REINSTATE, &desk, &party), REFUSED, "SOLD_OUT");
 }
 
+static void test_claims__an_event_that_begins_in_yesterdays_hire_is_listed (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (12, 34), listing = connect_portal (&hall, NULL);
+    struct conflicts_reply reply;
+    (void) hourly_hall ();
+    (void) book (&bob, &hall, TUESDAY, 1);
+    w->now_ms = second_at (TUESDAY + 1, 8) * 1000;
+    assert_int_equal (IMPORT (&listing, party_at (BOOKED, TUESDAY + 1, 9, 14)).booked, 1);
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
+    world_reply (w, &conflicts_reply_type, &reply);
+    assert_int_equal (reply.conflicts_count, 1);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -207,6 +221,7 @@ int main (void)
         TEST (test_claims__an_event_is_not_assigned_to_a_hall_whose_evening_is_sold),
         TEST (test_claims__hours_that_are_only_shown_as_taken_are_a_party),
         TEST (test_claims__an_event_is_not_reinstated_into_the_next_days_hire),
+        TEST (test_claims__an_event_that_begins_in_yesterdays_hire_is_listed),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -283,6 +283,32 @@ struct events {
     const struct resources *resources; /* or NULL */
 };
 
+static struct bytes name_of_hall (const struct events *events)
+{
+    return events->resources != NULL && events->resources->own.use.resources_count > 0
+               ? events->resources->own.use.resources[0]
+               : offer_name (events->census->call, &events->head->offer);
+}
+
+/* A booking lacks the first of its event's days if that was yesterday, whose hire may last until the morning. */
+static void check_first_day (const struct events *events, const struct claim *event, struct range days)
+{
+    struct census *self = events->census;
+    const struct range checked = {days.begin, days.begin + 1};
+    struct load load;
+    if (days.end < days.begin + 2)
+        return;
+    inventory_load (self->call, events->head, RESOURCE_WHOLE, checked, &view, &load);
+    struct finding found =
+        load.sold > 0 && load.stock_left <= 0 ? find_holders (self, events->head, days.begin) : (struct finding){0};
+    if (found.count == 0 || has_booking (&found, &event->reservation))
+        return;
+    add_booking (&found, &event->reservation);
+    found.seconds =
+        range_common (event->seconds, resources_seconds (events->resources, &events->resources->own, checked));
+    add_finding (self, name_of_hall (events), found);
+}
+
 static void check_event (void *argument, const struct claims *owner, const struct claim *event)
 {
     const struct events *events = argument;
@@ -292,16 +318,14 @@ static void check_event (void *argument, const struct claims *owner, const struc
         return;
     const struct claim other = load_event_clash (self->call, events->head, owner->unit, event);
     if (!id_is_zero (&other.reservation))
-        add_finding (self,
-            events->resources != NULL && events->resources->own.use.resources_count > 0
-                ? events->resources->own.use.resources[0]
-                : offer_name (self->call, &events->head->offer),
+        add_finding (self, name_of_hall (events),
             (struct finding){.seconds = range_common (event->seconds, other.seconds),
                 .count = 2,
                 .bookings = {other.reservation, event->reservation}});
     if (events->resources != NULL) {
         struct range day;
         const struct resources timed = resources_at_times (events->resources, event->seconds, &day);
+        check_first_day (events, event, event->nights);
         report_overlaps (
             self, timed, RESOURCE_WHOLE, day, &(struct finding){.count = 1, .bookings = {event->reservation}});
     }

@@ -28,7 +28,7 @@ static bool is_in (
         const struct offer_head head = offer_head_of (call, &booked->items[i].offer);
         uint64_t *latest = taken_from (&head, &house->offer) ? &end : &other_end;
         if (is_checked_in (booked, i) && offer_is_overnight (&head) && id_equal (&head.provider, &house->provider) &&
-            booked->items[i].first <= now)
+            (booked->items[i].first <= now || booked->items_count == 1)) /* see units_has_early_guest */
             *latest = amount_max (*latest, reserve_item_end (&booked->items[i]));
     }
     return end > now || (end > 0 && other_end <= end);
@@ -46,7 +46,7 @@ static bool house_has_guest (
          !found && seen < LOOKED_BACK_MAX && rows_previous (call->state, &first, &at);) {
         const struct id id = rows_last_id (&at);
         struct reservation booked;
-        if (bytes_get_u32 (at.b + first.len + 4) > now || id_equal (&id, besides))
+        if (bytes_get_u32 (at.b + first.len + 4) > now + 1 || id_equal (&id, besides))
             continue;
         load (call, &id, &booked);
         found = is_in (call, &booked, house, now);
@@ -61,7 +61,8 @@ static bool room_has_guest (
 {
     const struct units_last_guest last = units_last_guest (call, offer, unit, now);
     struct units_occupant tonight;
-    return (last.is_due && !last.goes_on && !id_equal (&last.stay.reservation, besides)) ||
+    return units_has_early_guest (call, offer, unit, now, besides) ||
+           (last.is_due && !last.goes_on && !id_equal (&last.stay.reservation, besides)) ||
            (units_occupant_next (call, offer, unit, now, &tonight) && tonight.begin <= now &&
                (tonight.flags & UNITS_FLAG_ARRIVED) != 0 && !id_equal (&tonight.reservation, besides));
 }

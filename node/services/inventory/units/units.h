@@ -137,6 +137,10 @@ struct units_last_guest {
 struct units_last_guest units_last_guest (
     struct service_call *call, const struct id *offer, uint32_t unit, uint64_t now);
 
+/* Whether tomorrow's guest is checked in already, as after a new time zone has turned the date back. */
+bool units_has_early_guest (
+    struct service_call *call, const struct id *offer, uint32_t unit, uint64_t now, const struct id *besides);
+
 /* The buckets around now whose parties may be at their table or court, early or late. */
 struct range units_seating_hours (struct service_call *call, const struct offer_head *head);
 

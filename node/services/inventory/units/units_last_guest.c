@@ -53,6 +53,23 @@ struct units_last_guest units_last_guest (
     return last;
 }
 
+bool units_has_early_guest (
+    struct service_call *call, const struct id *offer, uint32_t unit, uint64_t now, const struct id *besides)
+{
+    const size_t mark = call->arena->used;
+    struct units_occupant next;
+    struct reservation booked;
+    if (!units_occupant_next (call, offer, unit, now + 1, &next) || next.begin != now + 1 ||
+        (next.flags & UNITS_FLAG_ARRIVED) == 0 || id_equal (&next.reservation, besides))
+        return false;
+    const struct key key = key_entity (TABLE_RESERVATION, &next.reservation);
+    const bool is_there = service_load (call, &key, &reservation_type, &booked) &&
+                          booked.stage == RESERVE_STAGE_CHECKED_IN && booked.items_count == 1 &&
+                          booked.items->first > now;
+    call->arena->used = mark;
+    return is_there;
+}
+
 static bool is_seated (struct service_call *call, const struct id *offer, const struct units_occupant *party)
 {
     const size_t mark = call->arena->used;

@@ -45,7 +45,8 @@ static enum condition condition_left (struct units_board *board, const struct id
 {
     struct units_last_guest last = units_last_guest (board->change->call, &board->head.offer, unit, board->now);
     board->change->steps += last.steps;
-    if (resource_guests_find (board->resources, unit, board->now, besides) != NULL)
+    if (resource_guests_find (board->resources, unit, board->now, besides) != NULL ||
+        units_has_early_guest (board->change->call, &board->head.offer, unit, board->now, besides))
         return OCCUPIED;
     if (!last.is_due || id_equal (&last.stay.reservation, besides))
         return CLEAN;
