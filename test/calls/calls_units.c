@@ -219,6 +219,20 @@ static bool is_resource (struct calls_world *world, const struct offer *offer, c
     return false;
 }
 
+/* Whether a portal shows one of the nights as taken, in this unit or in any. Claims are not among the uses either. */
+static bool is_claimed (struct calls_shard *shard, const struct offer *offer, const struct use *use)
+{
+    enum { UNIT_BYTES = 4, CLAIM_BYTES = 42 }; /* see claims_pack */
+    const struct rows *rows = read_rows (shard, key_pair (TABLE_CLAIM, &offer->provider, &use->offer));
+    for (const struct bytes *row = rows->values; row < rows->values + rows->count; row++) {
+        uint32_t unit = bytes_get_u32 (row->data);
+        for (size_t at = UNIT_BYTES; at < row->len && (unit == use->number || unit == UINT32_MAX); at += CLAIM_BYTES)
+            if (bytes_get_u32 (row->data + at + 1) < use->end && use->begin < bytes_get_u32 (row->data + at + 5))
+                return true;
+    }
+    return false;
+}
+
 /* A stay without a unit, although one that suits every party is free. */
 static void check_not_forgotten (struct calls_shard *shard, const struct uses *uses, struct use use)
 {
@@ -230,7 +244,7 @@ static void check_not_forgotten (struct calls_shard *shard, const struct uses *u
     for (use.number = 0; use.number < rows->count; use.number++) {
         const struct unit *unit = calls_decode (world, &unit_type, rows->values[use.number]);
         if (!unit->removed && !unit->walk_in && unit->least_people + unit->most_people == 0 &&
-            !is_used (uses, &use, NULL) && !is_resource (world, offer, unit))
+            !is_used (uses, &use, NULL) && !is_resource (world, offer, unit) && !is_claimed (shard, offer, &use))
             calls_fail ("a stay has no unit although one is free", &use.offer);
     }
 }

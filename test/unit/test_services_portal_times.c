@@ -204,6 +204,18 @@ static void test_claims__an_event_that_begins_in_yesterdays_hire_is_listed (void
     assert_int_equal (reply.conflicts_count, 1);
 }
 
+static void test_claims__an_event_whose_court_is_sold_keeps_another_for_those_hours (void **state)
+{
+    (void) state;
+    const struct id hourly = venue (OFFER_KIND_HALL, 60, 2);
+    assert_ok (add_units (&hourly, "HK"));
+    const struct id hall = day_hall (10, 18), listing = connect_portal (&hall, NULL);
+    (void) book (&bob, &hall, TUESDAY, 1);
+    assert_changes (IMPORT (&listing, party_at (BOOKED, TUESDAY, 11, 15)), 0, 0, 0, 1);
+    SOLD_OUT (hourly, hour_at (TUESDAY, 12));
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 20), 1);
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup, teardown)
@@ -222,6 +234,7 @@ int main (void)
         TEST (test_claims__hours_that_are_only_shown_as_taken_are_a_party),
         TEST (test_claims__an_event_is_not_reinstated_into_the_next_days_hire),
         TEST (test_claims__an_event_that_begins_in_yesterdays_hire_is_listed),
+        TEST (test_claims__an_event_whose_court_is_sold_keeps_another_for_those_hours),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

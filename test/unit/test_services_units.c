@@ -488,6 +488,21 @@ static void test_units__limits_are_reached_and_refused (void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_units__##name, setup, teardown)
 
+static void test_units__an_overbooked_stay_gets_the_room_that_a_sale_clears (void **state)
+{
+    (void) state;
+    allow_overbooking (1);
+    struct id early = stay_in ("B", 1, 1), middle = stay_in ("B", 4, 1), late = stay_in ("B", 6, 1);
+    assert_int_equal (lock (&early, true) | lock (&middle, true) | lock (&late, true), STATUS_OK);
+    struct id moving = stay_in ("A", 2, 4), other = stay_in ("B", 2, 1), waiting = book (&alice, &room, today + 1, 2);
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &other), STATUS_OK);
+    assert_int_equal (unit_of (&waiting), '-');
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &middle), STATUS_OK);
+    (void) book (&alice, &room, today + 5, 2);
+    assert_int_equal (unit_of (&moving), 'B');
+    assert_int_equal (unit_of (&waiting), 'A');
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -512,6 +527,7 @@ int main (void)
         TEST (bad_names_and_capacities_change_nothing),
         TEST (a_removed_unit_hands_on_its_future_and_keeps_its_past),
         TEST (limits_are_reached_and_refused),
+        TEST (an_overbooked_stay_gets_the_room_that_a_sale_clears),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -120,13 +120,14 @@ static struct units_page **cache_slot (const struct units_board *board, uint64_t
     return &board->change->pages[(number + (uint64_t) board->index * 13) % UNITS_CACHED_PAGES];
 }
 
-/* The counters keep a room for a claim or block that names none. They cannot on these nights, when rivals have rooms too. */
+/* The counters keep a room for a claim or block that names none. They cannot in these buckets, when rivals have rooms too. */
 static void page_keep_for_claims (
     const struct units_board *board, struct units_page *page, const struct load_survey *survey)
 {
     _Static_assert(PAGE_BUCKETS == COUNTER_PAGE_BUCKETS, "boards and counters have pages of the same nights");
-    uint32_t counts[PAGE_BUCKETS];
-    resource_unnamed_blocks (board->change->call, &board->head.offer, page->number, counts);
+    uint32_t counts[PAGE_BUCKETS] = {0};
+    if (board->head.bucket_kind == BUCKET_KIND_NIGHT)
+        resource_unnamed_blocks (board->change->call, &board->head.offer, page->number, counts);
     for (unsigned i = 0; i < PAGE_BUCKETS; i++) {
         uint32_t count = (survey->by_rivals >> i & 1) != 0 ? counts[i] + survey->floating[i] : 0;
         for (size_t unit = board->layout.count; count > 0 && unit-- > 0;)
@@ -155,7 +156,7 @@ static void page_lend (struct units_board *board, struct units_page *page)
         page->masks[unit] |= page->lent[unit];
     }
     memset (page->roomless, 0, sizeof page->roomless);
-    if (survey.by_rivals != 0 && board->head.bucket_kind == BUCKET_KIND_NIGHT)
+    if (survey.by_rivals != 0)
         page_keep_for_claims (board, page, &survey);
     call->arena->used = mark;
     board->change->steps += board->layout.count;

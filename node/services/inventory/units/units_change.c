@@ -268,6 +268,9 @@ static size_t write_board (struct units_board *board)
     size_t moved = 0;
     units_board_write (board);
     for (struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
+        if (is_bystander (stay)) /* an overbooked stay may fit where it was */
+            units_board_note_room (board, stay->now.begin, stay->now.end);
+    for (struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
         if (stay->place != NULL)
             units_place_set (call, stay->place, &stay->now.units);
         else if (stay->mark != done && is_bystander (stay))
