@@ -20,8 +20,9 @@ LEFT_OUT = {
         r'|\bscripts/(lib|packaging|site|check|quickstart)\b',
 }
 
-# A failure with one of these messages says only that today's programs have more routes or methods.
-COUNTS_ROUTES = re.compile(r'no test for \w+|examples that nobody has tried|every method is walked')
+# A failure with one of these messages says only that today's programs have more routes, methods or kinds of failpoint.
+COUNTS_ROUTES = re.compile(r'no test for \w+|examples that nobody has tried|every method is walked'
+                           r'|points that acted: expected "\d{3}", got "\d{3}"')
 
 FIXTURES = ('setup_file', 'setup', 'teardown', 'teardown_file')
 
