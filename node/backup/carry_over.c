@@ -102,6 +102,7 @@ void carry_over_worker_cursor (struct state *state, const struct id *cluster)
         !feed_cursor_read (mark.cursor, &position))
         return;
     position.cluster = bytes_get_u64 (cluster->b);
+    position.next = feed_cursor_stored (position.next);
     mark.cursor = feed_cursor_write (position, cursor);
     store_row (state, &key, &work_mark_type, &mark);
 }

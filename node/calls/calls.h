@@ -62,6 +62,7 @@ struct call {
     bool reader;         /* of the feed: may wait for long */
     bool started;        /* a shard or another node has it: a write's outcome may be unknown from now on */
     bool abandoned;      /* nobody waits for its answer */
+    uint8_t relays;      /* CALL_PEER: the nodes that pass it on around broken links, with this one */
     uint32_t generation; /* of the slot */
     uint32_t next;       /* free list, index + 1 */
     uint32_t shard;
@@ -238,6 +239,8 @@ void asks_pass_step (const struct core *core, const struct method *method, struc
 
 /* forward.c */
 bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops);
+/* Sends the call through another replica if the link to its shard's leader is broken. False: it was not sent. */
+bool forward_relay (struct calls *calls, struct call *call, struct bytes body);
 /* Tells the node that has this read that nobody waits for it. */
 void forward_cancel (struct calls *calls, const struct call *call);
 struct call *forward_taken (struct calls *calls, uint32_t node, uint64_t remote_call); /* NULL: no room */

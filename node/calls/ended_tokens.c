@@ -22,7 +22,7 @@ static void keep (struct calls *calls)
     all.ended = (struct ended_tokens *) identity_ended (calls->identity, &all.ended_count);
     if (all.ended_count > LIST_ENDED_TOKENS_REPLY_ENDED_COUNT_MAX ||
         codec_encode (&list_ended_tokens_reply_type, &all, core->page, CORE_PAGE_BYTES_MAX, &len) != STATUS_OK ||
-        store_file_put (core->store, ENDED_FILE, bytes_of (core->page, len)) != STATUS_OK)
+        core_file_note (core, ENDED_FILE, bytes_of (core->page, len)) != STATUS_OK)
         event_log (EVENT_LOG_WARN, "the list of ended tokens could not be kept for the next start");
 }
 

@@ -1,9 +1,10 @@
-/* A call crosses to the shard's leader at most once; its reply comes back the same way. */
+/* A call crosses to the shard's leader at most once, or around a broken link; its reply comes back the same way. */
 #include "node/calls/calls.h"
 #include "node/services/actor.h"
 
 #define FORWARD_CALL_HEAD_BYTES 128
 #define FORWARD_REPLY_HEAD_BYTES 640
+#define RELAYS_MAX 2 /* a connected majority is one link away from every leader */
 
 static bool send_call (struct core *core, uint32_t node, const struct forward_call *forward)
 {
@@ -26,7 +27,8 @@ void forward_cancel (struct calls *calls, const struct call *call)
     (void) send_call (calls->core, call->forwarded_to, &forward);
 }
 
-bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops)
+static bool send_to (
+    struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops, uint32_t relays)
 {
     struct core *core = calls->core;
     if (body.len > CALL_BODY_BYTES_MAX || failpoint (FAILPOINT_SEND_CALL_BEFORE))
@@ -41,6 +43,8 @@ bool forward_send (struct calls *calls, struct call *call, struct bytes body, ui
         .remaining_ms = call_remaining_ms (core, call),
         .hops = hops,
         .body = body,
+        .has_relays = relays > 0,
+        .relays = relays,
     };
     if (!send_call (core, node, &forward))
         return false;
@@ -49,6 +53,31 @@ bool forward_send (struct calls *calls, struct call *call, struct bytes body, ui
     call->started = true;
     core->counters.forwarded_out++;
     return true;
+}
+
+bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops)
+{
+    return send_to (calls, call, body, node, hops, 0);
+}
+
+bool forward_relay (struct calls *calls, struct call *call, struct bytes body)
+{
+    const struct core *core = calls->core;
+    const struct route_shard *route = route_map_shard (&core->map, call->shard);
+    if (route == NULL || !core->links[route->leader_node].is_broken || call->relays == RELAYS_MAX)
+        return false;
+    uint32_t relay = 0;
+    uint64_t least = UINT64_MAX;
+    for (uint32_t i = 0; i < route->replicas_count; i++) { /* equal ones take turns */
+        uint32_t node = route->replicas[(i + core->now_us) % route->replicas_count].node;
+        const struct leadership_node *seen = &core->leadership.nodes[node];
+        uint64_t cost = (uint64_t) seen->network_ms + seen->broken_links;
+        if (node == core->config.node || node == call->peer_node || seen->is_unreachable || cost >= least)
+            continue;
+        relay = node;
+        least = cost;
+    }
+    return relay != 0 && send_to (calls, call, body, relay, 1, call->relays + 1U);
 }
 
 void forward_reply (struct core *core, uint32_t node, uint64_t remote_call, const struct route_answer *answer)

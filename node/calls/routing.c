@@ -67,6 +67,21 @@ static void refuse_wrong_shard (struct calls *calls, struct call *call)
         "the request id's placement hash is not that of what the request names; make the id from that hash", 0);
 }
 
+static bool settles_earlier_write (const struct call *call)
+{
+    uint32_t method = call->method->number;
+    return shard_is_nodes_own (&call->principal) &&
+           (method == METHOD_NUMBER_TXN_FOLLOW || method == METHOD_NUMBER_TXN_SETTLE ||
+               method == METHOD_NUMBER_EVENTS_TELL || method == METHOD_NUMBER_PAY_REPORT);
+}
+
+/* The reserve of a full disk is also for the operator, who notes a backup or adds a node. */
+static bool lacks_room (const struct core *core, const struct replica *replica, const struct method *method)
+{
+    return (core->disk_full || shard_lacks_room (replica->core, core->config.node)) &&
+           (core->disk_exhausted || strncmp (method->name, "cluster.", strlen ("cluster.")) != 0);
+}
+
 void call_route_here (struct calls *calls, struct call *call, struct bytes body)
 {
     struct core *core = calls->core;
@@ -90,9 +105,15 @@ void call_route_here (struct calls *calls, struct call *call, struct bytes body)
         call_refuse_body (calls, call, &error);
         return;
     }
-    if (call->write && core->disk_full) {
+    if (call->write && core->closed[call->shard] && !settles_earlier_write (call)) {
+        call_refuse (calls, call, STATUS_UNAVAILABLE, "SHARD_CLOSED",
+            "the shard was recovered, and takes no writes until the operator runs maitre cluster open", 1000);
+        return;
+    }
+    if (call->write && lacks_room (core, replica, call->method)) {
         call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "DISK_FULL",
-            "the leader's disk is nearly full; make room there, then send the same request id again", 1000);
+            "the disks of the shard's nodes are nearly full; make room there, then send the same request id again",
+            1000);
         return;
     }
     if (call->write && core->memory_full) {
@@ -167,6 +188,8 @@ void call_route (struct calls *calls, struct call *call, struct bytes body, uint
         .leads_here = replica != NULL && replica->leader_node == core->config.node,
         .replica_here = replica_knows_group (replica),
     };
+    if (!request.leads_here && hops == 0 && forward_relay (calls, call, body))
+        return;
     struct route_decision decision = route_decide (&core->map, core->config.node, &request);
     struct route_answer answer = {.status = STATUS_UNAVAILABLE};
     bool nobody = decision.verdict == ROUTE_UNAVAILABLE || (decision.verdict == ROUTE_NOT_LEADER && decision.node == 0);

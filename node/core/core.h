@@ -21,6 +21,7 @@
 #include "node/core/poller.h"
 #include "node/core/worker.h"
 #include "node/failpoint/failpoint.h"
+#include "node/health/links.h"
 #include "node/shard/call_queue.h"
 #include "node/shard/shard.h"
 #include "node/store/folder/store.h"
@@ -132,6 +133,10 @@ struct core {
     uint32_t replicas_count;
     uint32_t suspects;
     bool impostors[CLUSTER_NODES_MAX + 1]; /* by node: the last word from that address had another uuid */
+    struct peer_link links[CLUSTER_NODES_MAX + 1];
+    struct leadership_view leadership;
+    struct services_recovery recovery;
+    bool closed[CORE_SHARDS]; /* to clients' writes, after a recovery */
 
     uint64_t now_ms, now_us; /* of this turn */
     uint64_t wall_median_ms; /* what most nodes' clocks say; 0: not known */
@@ -161,6 +166,7 @@ struct core {
     bool disk_full, disk_slow, memory_full;
     bool backlog_full; /* replicas that apply no entries accept none either */
     bool disk_low;
+    bool disk_exhausted;      /* it is so full that not even an election may write to it */
     uint64_t disk_checked_ms; /* 0: to be looked at at once */
     uint64_t room_bytes;      /* that the disk takes before writes are refused */
     bool hints_changed;
@@ -190,6 +196,13 @@ struct core {
 /* The next start goes on above it, and above what was kept before: gossip and replicas that start over both count. */
 uint64_t incarnation_after (uint64_t last);
 WARN_UNUSED enum status incarnation_keep (struct core *core, uint64_t incarnation);
+
+/* Stores a file that the node can do without. A slow disk is not synced, because the wait would cost the leaderships. */
+WARN_UNUSED static inline enum status core_file_note (struct core *core, const char *name, struct bytes content)
+{
+    return store_file_replace (core->store, name, content,
+        core->leadership.nodes[core->config.node].sync_ms < core->config.election_timeout_ms / 10);
+}
 
 /* log_writer.c */
 WARN_UNUSED enum status log_writer_start (struct core *core);
@@ -222,9 +235,6 @@ uint32_t replica_leads (const struct core *core);                  /* how many s
 /* Nobody else votes in its shard: what it lost could not be filled, nor could anybody lead in its place. */
 bool replica_alone (const struct replica *replica);
 uint32_t replica_leads_alone (const struct core *core); /* how many shards nobody else could lead */
-void replica_hand_over (struct core *core);             /* asks for some of them to be led elsewhere */
-void replica_balance (struct core *core, bool balance);
-bool core_may_lead (const struct core *core); /* nothing here speaks against it */
-bool core_alone (const struct core *core);    /* no other node can be reached */
+bool core_alone (const struct core *core);              /* no other node can be reached */
 
 #endif

@@ -3,8 +3,6 @@
 
 #include "node/core/core.h"
 
-#define TRANSFERS_A_TURN 16
-
 struct replica *replica_of (struct core *core, uint32_t shard)
 {
     return shard <= core->config.shards ? core->replicas[shard] : NULL;
@@ -129,33 +127,6 @@ uint32_t replica_leads_alone (const struct core *core)
         count += replica != NULL && replica->leader_node == core->config.node && replica_alone (replica);
     }
     return count;
-}
-
-void replica_hand_over (struct core *core)
-{
-    uint32_t asked = 0;
-    failpoint_pass (FAILPOINT_DRAIN_HAND_OVER);
-    for (uint32_t shard = 0; shard <= core->config.shards && asked < TRANSFERS_A_TURN; shard++) {
-        struct replica *replica = core->replicas[shard];
-        if (replica == NULL || replica->leader_node != core->config.node || replica_alone (replica))
-            continue;
-        struct shard_event event = {.type = SHARD_EVENT_TRANSFER, .transfer_node = 0};
-        replica_step (core, replica, &event);
-        asked++;
-    }
-}
-
-void replica_balance (struct core *core, bool balance)
-{
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        if (core->replicas[shard] != NULL)
-            shard_balance_set (core->replicas[shard]->core, balance);
-    }
-}
-
-bool core_may_lead (const struct core *core)
-{
-    return !core->disk_full && !core->disk_slow && !core->draining && !core->down;
 }
 
 bool core_alone (const struct core *core)

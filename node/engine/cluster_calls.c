@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/members/recovery.h"
 #include "node/upkeep/service_failures.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/build.h"
@@ -53,6 +54,8 @@ static void fill_node (struct membership *membership, const struct cluster_membe
     if (member != NULL) {
         row->uuid = member->uuid;
         row->incarnation = member->incarnation;
+        row->has_down = row->down = row->state == NODE_STATE_ALIVE && member->has_condition &&
+                                    (member->condition.faults & HEALTH_FAULT_SWITCHED_DOWN) != 0;
     }
     const struct placement *record = &membership->placement.record;
     if (record->has_running && record->running.node == from->node) {
@@ -136,6 +139,8 @@ static void fill_shards (struct core *core, struct rows *rows, bool details)
         *row = (struct cluster_shard){
             .shard = shard,
             .leader = replica_leader (core, shard),
+            .has_closed = core->closed[shard],
+            .closed = core->closed[shard],
             .term = core->replicas[shard] != NULL ? core->replicas[shard]->leader_term : route->leader_term,
             .replicas = fill_replicas (core, route),
             .replicas_count = route->replicas_count,
@@ -275,6 +280,17 @@ static void answer_members (struct membership *membership, struct call *call)
     fill_nodes (membership, &rows);
     struct members_reply reply = {.nodes = rows.nodes, .nodes_count = rows.nodes_count};
     call_answer_value (membership->calls, call, &reply);
+}
+
+static void answer_reports (struct calls *calls, struct call *call)
+{
+    if (!shard_is_nodes_own (&call->principal)) {
+        call_refuse (calls, call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
+            "this is for the nodes; use maitre cluster recover --dry-run", 0);
+        return;
+    }
+    const struct replica_reports_reply reply = recovery_survey_own (calls->core);
+    call_answer_value (calls, call, &reply);
 }
 
 static void answer_ring (struct membership *membership, struct call *call)
@@ -442,6 +458,12 @@ bool cluster_answer (struct engine *engine, struct call *call, struct bytes body
         return true;
     case METHOD_NUMBER_CLUSTER_TRANSFER_LEADER:
         answer_transfer (calls, call, request, body);
+        return true;
+    case METHOD_NUMBER_CLUSTER_RECOVER:
+        recovery_call_start (membership, call, request);
+        return true;
+    case METHOD_NUMBER_CLUSTER_REPLICA_REPORTS:
+        answer_reports (calls, call);
         return true;
     case METHOD_NUMBER_CLUSTER_KEYRING:
         keyring_answer (membership, call, request);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/members/recovery.h"
 #include "node/calls/read_barrier.h"
 #include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/actor.h"
@@ -446,6 +447,8 @@ static void start (struct engine *engine, const struct front_request *request)
         joining_remove (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_SET_REPLICATION)
         resize_start (&engine->membership, call, request->body, hops);
+    else if (method->number == METHOD_NUMBER_CLUSTER_OPEN_SHARDS)
+        recovery_open_start (&engine->membership, call, request->body, hops);
     else if (!find_common_start (calls, call, request->body) && !lookups_start (calls, call, request->body, hops))
         call_route (calls, call, request->body, hops);
 }
@@ -510,6 +513,7 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
     call->shard = (uint32_t) forward.shard;
     call->principal = actor_principal (&forward.actor);
     call->request_id = forward.request_id;
+    call->relays = (uint8_t) forward.relays;
     call->deadline_ms = core->now_ms + forward.remaining_ms;
     if (!call_admit_share (calls, call) || read_barrier_report (calls, call) ||
         (method->number == METHOD_NUMBER_CLUSTER_PLACEMENT && placement_record_tell (&engine->membership, call)))
@@ -517,5 +521,5 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
     if (method->class == METHOD_LOCAL)
         local_answer (engine, call, forward.body);
     else
-        call_route (calls, call, forward.body, (uint32_t) forward.hops);
+        call_route (calls, call, forward.body, forward.has_relays ? 0 : (uint32_t) forward.hops);
 }

@@ -16,7 +16,7 @@ static void go_up (struct engine *engine)
         return;
     core->down = engine->deaf = engine->refusing = false;
     front_accept (engine->front, true);
-    replica_balance (core, core_may_lead (core));
+    leadership_watch_own (&engine->upkeep);
     event_log (EVENT_LOG_INFO, "up: clients are answered again");
 }
 
@@ -29,7 +29,7 @@ static void go_down (struct engine *engine, uint64_t for_ms)
     core->down = true;
     engine->down_since_ms = core->now_ms;
     front_accept (engine->front, false);
-    replica_balance (core, false);
+    leadership_watch_own (&engine->upkeep);
     event_log (EVENT_LOG_WARN, "down: clients are not answered", event_log_u64 ("for_ms", for_ms),
         event_log_u64 ("leads", replica_leads (core)));
 }
@@ -46,8 +46,6 @@ void down_step (struct engine *engine)
         return;
     }
     bool leads = replica_leads (core) > 0;
-    if (leads) /* now and then one falls to it: it votes, and may be elected */
-        replica_hand_over (core);
     if (engine->deaf)
         return;
     calls_end_readers (calls);

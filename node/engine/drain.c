@@ -1,9 +1,6 @@
 /* A planned stop: this node hands its leaderships to others and finishes its calls. */
 #include "node/engine/engine_internal.h"
 
-#define TRANSFER_AGAIN_MS 10
-#define LOG_MEMORY_FACTOR 8 /* ... times flush_bytes, if that is less */
-
 bool drain_serves (const struct engine *engine)
 {
     const struct core *core = &engine->core;
@@ -20,7 +17,7 @@ void drain_begin (struct engine *engine)
     event_log (EVENT_LOG_INFO, "draining: leaderships are handed over, calls are finished",
         event_log_u64 ("calls", engine->calls.used), event_log_u64 ("leads", replica_leads (core)));
     front_accept (engine->front, false);
-    replica_balance (core, false);
+    leadership_watch_own (&engine->upkeep);
 }
 
 bool drain_over (struct engine *engine)
@@ -34,10 +31,6 @@ bool drain_over (struct engine *engine)
     }
     calls_end_readers (calls);
     bool led = replica_leads (core) > replica_leads_alone (core) && !core_alone (core);
-    if (led && core->now_ms >= engine->drain_checked_ms + TRANSFER_AGAIN_MS) {
-        engine->drain_checked_ms = core->now_ms;
-        replica_hand_over (core);
-    }
     /* As long as this node leads something it serves: others may not know the new leaders yet. */
     engine->refusing = !led;
     /* A batch that waits for company holds what others led: without it they would wait for the third replica. */

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/members/recovery.h"
 #include "node/members/introduction.h"
 #include "router/front/accept_bound.h"
 
@@ -357,6 +358,7 @@ void engine_close (struct engine **self_p)
     replicas_close (core);
     call_queue_destroy (&core->read_queue);
     call_queue_destroy (&core->write_queue);
+    recovery_call_close (membership);
     whereabouts_close (membership);
     introduction_close (membership);
     gossip_destroy (&membership->gossip);

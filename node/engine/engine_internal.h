@@ -42,7 +42,7 @@ struct engine {
     bool ready;
     uint64_t led_ms; /* when every shard last had a leader that could be reached */
     bool refusing;   /* draining, and nothing is led here any more */
-    uint64_t drain_until_ms, drain_checked_ms;
+    uint64_t drain_until_ms;
     uint64_t down_since_ms, down_until_ms, down_checked_ms;
     bool deaf; /* down, and no client is connected any more */
     atomic_int stop_requests;
@@ -105,8 +105,9 @@ void turn_end_all (struct engine *engine);
 
 /* ---- pulse.c */
 
-void pulse_send (struct core *core);
-void pulse_receive (struct engine *engine, uint32_t node, struct bytes item);
+void pulse_send (struct engine *engine);
+/* False: the item is no pulse. */
+bool pulse_receive (struct engine *engine, uint32_t node, struct bytes item);
 
 /* trace.c */
 void trace_take (struct call *call, struct bytes traceparent);

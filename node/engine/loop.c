@@ -5,6 +5,7 @@
 
 #include "node/calls/list_where.h"
 #include "node/engine/engine_internal.h"
+#include "node/members/recovery.h"
 #include "node/members/introduction.h"
 
 #define SLOW_TICK_MS RAFT_PULSE_MS
@@ -113,12 +114,10 @@ static void slow_tick (struct engine *engine)
     if (core->now_ms / SLOW_TICK_MS == engine->slow_tick_ms / SLOW_TICK_MS)
         return;
     engine->slow_tick_ms = core->now_ms;
-    pulse_send (core);
     front_tick (engine->front);
     transport_tick (core->transport);
     poller_again (&core->poller, WAIT_GOSSIP); /* answers come by links that nobody waits for */
     disk_watch (core);
-    slow_disk_watch (core);
     memory_watch (upkeep);
     revoked_keys_poll (&engine->calls);
     ended_tokens_poll (&engine->calls);
@@ -130,6 +129,7 @@ static void slow_tick (struct engine *engine)
     keyring_tick (membership);
     new_folder_tick (membership);
     introduction_tick (membership);
+    recovery_tick (membership);
     replacement_tick (membership);
     moves_tick (membership);
     absence_tick (membership);
@@ -140,6 +140,8 @@ static void slow_tick (struct engine *engine)
     scrub_tick (upkeep);
     compare_tick (upkeep);
     health_watch_tick (upkeep);
+    leadership_watch_tick (upkeep);
+    pulse_send (engine);
     note_ready (engine);
     note_refused_keys (engine);
     observer_tick (&engine->observer, &engine->core);

@@ -58,7 +58,8 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
     metric (page, "state_bytes", "gauge", "State in memory.", upkeep->budget.used_bytes);
     metric (page, "leader_changes_total", "counter", "Changes of leader seen by replicas here.", c->leader_changes);
     metric (page, "disk_full", "gauge", "1 while writes are refused for lack of disk space.", core->disk_full);
-    metric (page, "disk_slow", "gauge", "1 while leaderships are handed over for a slow disk.", core->disk_slow);
+    metric (
+        page, "disk_slow", "gauge", "1 from a sync of over 500 ms until syncs take 100 ms or less.", core->disk_slow);
     metric (page, "memory_full", "gauge", "1 while writes wait for the write-back.", core->memory_full);
     metric (page, "suspect_replicas", "gauge", "Replicas that may not vote yet.", core->suspects);
     metric (page, "quarantined_replicas", "gauge", "Replicas taken out because their state is damaged.",

@@ -69,17 +69,22 @@ static bool speaks_for (const struct core *core, uint32_t node, uint32_t shard, 
     return false;
 }
 
+/* A full disk keeps its reserve for when the shard cannot commit without it. The leader then refuses clients' writes, and
+ * its own few entries keep elections, reads and backups working. */
+static bool takes_entries (const struct core *core, const struct replica *replica, uint32_t leader)
+{
+    if (core->disk_full && (core->disk_exhausted || !shard_lacks_room (replica->core, leader)))
+        return false;
+    return !core->backlog_full || !replica->holds_backlog;
+}
+
 static void receive_raft (struct engine *engine, uint32_t node, struct bytes item)
 {
     struct core *core = &engine->core;
     struct raft_wire_message wire;
     struct raft_message message;
-    if (failpoint (FAILPOINT_RECEIVE_RAFT))
+    if (failpoint (FAILPOINT_RECEIVE_RAFT) || pulse_receive (engine, node, item))
         return;
-    if (raft_codec_is_pulse (item)) {
-        pulse_receive (engine, node, item);
-        return;
-    }
     arena_reset (&core->arena);
     if (codec_decode (&raft_wire_message_type, item, CODEC_STRICT, &core->arena, &wire, NULL) != STATUS_OK ||
         raft_codec_from_wire (&wire, &message, engine->entries) != STATUS_OK) {
@@ -90,8 +95,7 @@ static void receive_raft (struct engine *engine, uint32_t node, struct bytes ite
     if (replica == NULL || message.to != replica->id || !speaks_for (core, node, message.shard, message.from))
         return; /* of a placement that is over */
     observer_message (&engine->observer, replica, &message, core->now_ms);
-    /* A full disk takes no entries: better a stalled follower than RocksDB at the wall. */
-    if ((core->disk_full || (core->backlog_full && replica->holds_backlog)) && message.count > 0)
+    if (message.count > 0 && !takes_entries (core, replica, node))
         return;
     core->work += message.count > 0;
     struct shard_event event = {.type = SHARD_EVENT_RAFT, .raft = &message};

@@ -5,6 +5,7 @@
 #include "schemas/runtime/planted.h"
 
 #define CLAIM_LASTS_MS (UINT64_C (3) * RAFT_PULSE_MS)
+#define NODE_PULSE_HEAD 0xa3 /* a map of three fields */
 
 static enum raft_pulse pulse_for (const struct core *core, const struct replica *replica, uint32_t node)
 {
@@ -31,11 +32,29 @@ static void send_to (struct core *core, uint32_t node)
         transport_commit (core->transport, len);
 }
 
-void pulse_send (struct core *core)
+/* Gossip alone would take many seconds to bring a node's condition to every member of a large cluster. */
+static void send_condition (struct engine *engine, uint32_t node)
 {
-    for (uint32_t node = 1; node <= core->config.nodes.node_count; node++)
-        if (node != core->config.node && transport_link_up (core->transport, node))
-            send_to (core, node);
+    struct core *core = &engine->core;
+    const struct node_pulse pulse = {.sent_ms = core->now_ms,
+        .echo_ms = links_echo (&core->links[node], core->now_ms),
+        .condition = engine->upkeep.health.condition};
+    size_t len;
+    uint8_t *room = transport_reserve (core->transport, node, TRANSPORT_NOW, TRANSPORT_RAFT, NODE_PULSE_ENCODED_MAX);
+    if (room != NULL && codec_encode (&node_pulse_type, &pulse, room, NODE_PULSE_ENCODED_MAX, &len) == STATUS_OK)
+        transport_commit (core->transport, len);
+}
+
+void pulse_send (struct engine *engine)
+{
+    struct core *core = &engine->core;
+    for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
+        if (node == core->config.node || !transport_link_up (core->transport, node))
+            continue;
+        send_to (core, node);
+        if (core->rules >= RULES_6 && !failpoint (FAILPOINT_SEND_RAFT_BEFORE))
+            send_condition (engine, node);
+    }
 }
 
 /* A pulse has no terms. While a deposed leader still claims a shard, the hint stays with the node that has it. */
@@ -49,7 +68,7 @@ static void take_claim (struct core *core, uint32_t node, uint32_t shard)
     core->claimed_ms[shard] = core->now_ms;
 }
 
-void pulse_receive (struct engine *engine, uint32_t node, struct bytes item)
+static void receive_shards (struct engine *engine, uint32_t node, struct bytes item)
 {
     struct core *core = &engine->core;
     struct raft_wire_pulse wire;
@@ -70,4 +89,30 @@ void pulse_receive (struct engine *engine, uint32_t node, struct bytes item)
         if (!replica->stepped)
             core->due_ms[shard] = replica->deadline_ms = shard_deadline_ms (replica->core);
     }
+}
+
+static void receive_condition (struct engine *engine, uint32_t node, struct bytes item)
+{
+    struct core *core = &engine->core;
+    struct node_pulse pulse;
+    if (codec_decode (&node_pulse_type, item, CODEC_STRICT, NULL, &pulse, NULL) != STATUS_OK) {
+        core->counters.invalid++;
+        return;
+    }
+    uint64_t late_ms = engine->slow_tick_ms % RAFT_PULSE_MS, due_ms = engine->slow_tick_ms - late_ms + RAFT_PULSE_MS;
+    late_ms += core->now_ms > due_ms ? core->now_ms - due_ms : 0;
+    links_receive (
+        &core->links[node], pulse.sent_ms, pulse.echo_ms, core->now_ms, late_ms, core->config.election_timeout_ms);
+    gossip_note_condition (engine->membership.gossip, node, &pulse.condition);
+}
+
+bool pulse_receive (struct engine *engine, uint32_t node, struct bytes item)
+{
+    if (raft_codec_is_pulse (item))
+        receive_shards (engine, node, item);
+    else if (item.len > 0 && item.data[0] == NODE_PULSE_HEAD)
+        receive_condition (engine, node, item);
+    else
+        return false;
+    return true;
 }

@@ -217,6 +217,9 @@ void gossip_set_stock (struct gossip *gossip, uint64_t held_bytes, uint64_t room
 /* What this node reports of its condition from now on. Pre: every node can read it (RULES_3). */
 void gossip_set_condition (struct gossip *gossip, const struct node_condition *condition);
 
+/* What a member has reported in a pulse. NULL: its last report may be outdated. */
+void gossip_note_condition (struct gossip *gossip, uint32_t node, const struct node_condition *condition);
+
 /* The own committed ring epoch; smaller than the newest heard of is fine. */
 void gossip_set_ring_epoch (struct gossip *gossip, uint64_t epoch);
 uint64_t gossip_ring_epoch (const struct gossip *gossip); /* the newest heard of */

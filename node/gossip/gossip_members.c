@@ -211,6 +211,17 @@ void gossip_set_condition (struct gossip *gossip, const struct node_condition *c
     gossip->self->member.condition = *condition;
 }
 
+void gossip_note_condition (struct gossip *gossip, uint32_t node, const struct node_condition *condition)
+{
+    const struct gossip_member *member = gossip_member_by_node (gossip, node);
+    struct gossip_slot *slot = member != NULL ? gossip_members_find (gossip, &member->uuid) : NULL;
+    if (slot == NULL)
+        return;
+    slot->member.has_condition = condition != NULL;
+    if (condition != NULL)
+        slot->member.condition = *condition;
+}
+
 void gossip_set_stock (struct gossip *gossip, uint64_t held_bytes, uint64_t room_bytes)
 {
     gossip->self->member.stock = (struct gossip_stock){true, held_bytes, room_bytes};

@@ -87,6 +87,37 @@ static void check_disk (struct health_report *report, const struct health_node *
         add_of_node (report, node, HEALTH_DISK_CORRUPT, false);
 }
 
+static const struct health_node *find_node (const struct health_facts *facts, uint64_t number)
+{
+    for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
+        if (node->node == number)
+            return node;
+    return NULL;
+}
+
+/* The far end of the node's first broken link, or NULL. */
+static const struct health_node *far_end (const struct health_facts *facts, const struct health_node *node)
+{
+    const struct health_node *other =
+        node->condition.broken_links > 0 ? find_node (facts, node->condition.unreachable_node) : NULL;
+    return other != NULL && (other->presence == HEALTH_ALIVE || node->condition.broken_links > 1) ? other : NULL;
+}
+
+static void check_links (struct health_report *report, const struct health_facts *facts, const struct health_node *node)
+{
+    const struct health_node *other = far_end (facts, node);
+    bool is_listed =
+        other != NULL && other < node && node->condition.broken_links == 1 && far_end (facts, other) == node;
+    if (other != NULL && !is_listed)
+        add (report,
+            (struct health_problem){.kind = HEALTH_LINK_BROKEN, .is_error = true, .node = node, .other = other});
+    if (has_fault (node, HEALTH_FAULT_NETWORK_SLOW))
+        add (report, (struct health_problem){
+                         .kind = HEALTH_NETWORK_SLOW, .node = node, .amount = node->condition.round_trip_ms});
+    if (has_fault (node, HEALTH_FAULT_SWITCHED_DOWN))
+        add_of_node (report, node, HEALTH_NODE_SWITCHED_DOWN, false);
+}
+
 static void check_replicas (
     struct health_report *report, const struct health_facts *facts, const struct health_node *node)
 {
@@ -207,12 +238,15 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
     if (facts->leaderless > 0)
         add (report,
             (struct health_problem){.kind = HEALTH_SHARDS_LEADERLESS, .is_error = true, .amount = facts->leaderless});
+    if (facts->closed > 0)
+        add (report, (struct health_problem){.kind = HEALTH_SHARDS_CLOSED, .is_error = true, .amount = facts->closed});
     for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++) {
         if (node->presence != HEALTH_ALIVE) {
             add_of_node (report, node, HEALTH_NODE_DOWN, true);
             continue;
         }
         check_disk (report, node);
+        check_links (report, facts, node);
         check_replicas (report, facts, node);
     }
     if ((faults_of_running_nodes (facts) & HEALTH_FAULT_SHARD_BLOCKED) != 0)
@@ -228,6 +262,14 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
         check_tasks (report, facts);
         check_backup (report, facts);
     }
+}
+
+static size_t count_answering (const struct health_facts *facts)
+{
+    size_t count = 0;
+    for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
+        count += node->presence == HEALTH_ALIVE && !has_fault (node, HEALTH_FAULT_SWITCHED_DOWN);
+    return count;
 }
 
 void health_handicaps (const struct health_facts *facts, struct health_handicap handicaps[HEALTH_NODES_MAX + 1])
@@ -252,6 +294,13 @@ void health_handicaps (const struct health_facts *facts, struct health_handicap 
             handicap->until = "has caught up";
         else if (magnitude (clock_error_ms (node, median_ms)) >= CLOCK_ERROR_MS)
             handicap->until = "has the same time as the others"; /* of two clocks, the wrong one may prevail */
+        else if (node->unconfirmed || has_fault (node, HEALTH_FAULT_STOPPING))
+            handicap->until = "is back";
+        else if (has_fault (node, HEALTH_FAULT_SWITCHED_DOWN) && count_answering (facts) < 2)
+            handicap->until = "answers clients again";
+        else if (far_end (facts, node) != NULL)
+            *handicap = (struct health_handicap){.until = "reaches all other nodes",
+                .ends_with = node->condition.broken_links == 1 ? far_end (facts, node)->node : 0};
     }
 }
 

@@ -17,7 +17,7 @@
 #include "schemas/generated/gossip.h"
 
 #define HEALTH_NODES_MAX 255
-#define HEALTH_PROBLEMS_MAX 2064 /* eight for each node, and those of the whole cluster */
+#define HEALTH_PROBLEMS_MAX 2840 /* eleven for each node, and those of the whole cluster */
 #define HEALTH_MACHINE_BYTES 97
 #define HEALTH_TEXT_BYTES 301
 #define HEALTH_SYNCS 5
@@ -42,6 +42,9 @@ enum health_fault {
     HEALTH_FAULT_PAYMENTS_FAILING = 524288,
     HEALTH_FAULT_CALENDARS_FAILING = 1048576,
     HEALTH_FAULT_TASKS_ABANDONED = 2097152,
+    HEALTH_FAULT_SWITCHED_DOWN = 4194304,
+    HEALTH_FAULT_STOPPING = 8388608,
+    HEALTH_FAULT_NETWORK_SLOW = 16777216,
 };
 
 enum health_presence {
@@ -56,6 +59,8 @@ struct health_node {
     uint32_t node;
     enum health_presence presence;
     bool awaited;                       /* the cluster expects it with a new data folder */
+    bool leaving;                       /* it is being removed */
+    bool unconfirmed;                   /* it has not reported its condition over a working connection */
     char machine[HEALTH_MACHINE_BYTES]; /* its host name or address */
     struct node_condition condition;    /* as it last reported; all zeros if it has not */
     bool has_clock;
@@ -65,8 +70,9 @@ struct health_node {
 struct health_facts {
     struct health_node nodes[HEALTH_NODES_MAX];
     uint32_t nodes_count;
-    uint32_t leaderless;
-    bool writes_wait; /* some shard has no majority that can write */
+    uint32_t leaderless, closed; /* shards */
+    bool may_recover;            /* shard 0 could record a recovery */
+    bool writes_wait;            /* some shard has no majority that can write */
     bool has_activity;
     struct activity_reply activity; /* its texts are borrowed */
     uint64_t worker_missed_ms;      /* for how long the diagnosing node has itself seen no active worker */
@@ -107,15 +113,20 @@ enum health_kind {
     HEALTH_PAYMENTS_FAILING,
     HEALTH_CALENDARS_FAILING,
     HEALTH_TASKS_ABANDONED,
+    HEALTH_LINK_BROKEN,
+    HEALTH_NETWORK_SLOW,
+    HEALTH_NODE_SWITCHED_DOWN,
+    HEALTH_SHARDS_CLOSED,
     HEALTH_KINDS,
 };
 
 struct health_problem {
     enum health_kind kind;
     bool is_error;
-    const struct health_node *node; /* in the facts; NULL: it concerns no single node */
-    uint64_t amount;                /* a shard, a number of shards, or milliseconds */
-    bool behind;                    /* of a clock */
+    const struct health_node *node;  /* in the facts; NULL: it concerns no single node */
+    const struct health_node *other; /* the far end of a link */
+    uint64_t amount;                 /* a shard, a number of shards, or milliseconds */
+    bool behind;                     /* of a clock */
 };
 
 struct health_report {
@@ -125,8 +136,9 @@ struct health_report {
 
 /* Why a running node cannot be counted on if another one fails. */
 struct health_handicap {
-    const char *until; /* completes "until node 3 ..."; NULL: it can be counted on */
-    bool blocks;       /* it stores no writes even now */
+    const char *until;  /* completes "until node 3 ..."; NULL: it can be counted on */
+    bool blocks;        /* it stores no writes even now */
+    uint32_t ends_with; /* a node without which it has no handicap; 0: none */
 };
 
 /* ---- health.c */

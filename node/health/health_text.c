@@ -85,6 +85,15 @@ static const struct {
     [HEALTH_GATEWAY_DOWN] = {"gateway_down",
         "Run \"systemctl start maitre-gateway\" on that machine, and read \"journalctl -u maitre-gateway\". A gateway "
         "that stays away is forgotten after an hour."},
+    [HEALTH_LINK_BROKEN] = {"link_broken", "Check the firewalls and routes between these machines, in both directions. "
+                                           "Keep the other nodes running meanwhile."},
+    [HEALTH_NETWORK_SLOW] = {"network_slow",
+        "Check that machine's network for lost packets and congestion. If the nodes are far apart, raise "
+        "cluster/election_timeout_ms to ten round trips."},
+    [HEALTH_NODE_SWITCHED_DOWN] = {"node_switched_down",
+        "It comes back when its time is over, or with \"maitre node up\"."},
+    [HEALTH_SHARDS_CLOSED] = {"shards_closed", "Check what is missing, as client/manual/operators/recovery.md "
+                                               "describes, and then run \"maitre cluster open\"."},
     [HEALTH_LINKS_ENDED] = {"links_ended",
         "\"maitre hook list\" and \"maitre calendar list\" mark them as stopped. Hand them to another key with "
         "\"maitre auth api-key revoke OLD --hand-over-to NEW\", or remove them."},
@@ -137,7 +146,9 @@ static void describe_node_down (
                         : node->presence == HEALTH_STOPPED      ? "was shut down"
                                                                 : "does not answer";
     snprintf (text->message, sizeof text->message, "Node %s %s.", subject, state);
-    if (node->presence == HEALTH_FORBIDDEN)
+    if (node->leaving && facts->leaderless == 0)
+        snprintf (advice, size, "It is being removed, and this problem ends with that. Keep the other nodes running.");
+    else if (node->presence == HEALTH_FORBIDDEN)
         snprintf (advice, size,
             "Let another machine take its place: \"maitred setup --invite --replaces %u\", or without the packages "
             "\"maitre node invite --replaces %u\". See \"A stolen machine\" in client/manual/operators/security.md.",
@@ -154,10 +165,22 @@ static void describe_node_down (
         snprintf (advice, size,
             "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s.",
             node->node,
-            facts->leaderless == 0 || is_majority_alive (facts)
+            facts->leaderless > 0 && facts->writes_wait && facts->may_recover
+                ? "the machines are gone, see client/manual/operators/recovery.md"
+            : facts->leaderless == 0 || is_majority_alive (facts)
                 ? "the machine is gone, see \"One node is down\" in client/manual/operators/trouble.md"
                 : "the machines are gone, salvage and restore the data: see \"When most nodes are lost\" in "
                   "client/manual/operators/backups.md");
+}
+
+static void describe_link (const struct health_problem *problem, const char *subject, struct health_text *text)
+{
+    char machine[HEALTH_MACHINE_BYTES], more[24] = "";
+    write_machine (bytes_text (problem->other->machine), machine);
+    if (problem->node->condition.broken_links > 1)
+        snprintf (more, sizeof more, " and %u more", (unsigned) problem->node->condition.broken_links - 1);
+    snprintf (text->message, sizeof text->message, "Node %s has a broken link to node %u (%s)%s.", subject,
+        problem->other->node, machine, more);
 }
 
 static void describe_of_node (const struct health_facts *facts, const struct health_problem *problem,
@@ -170,6 +193,16 @@ static void describe_of_node (const struct health_facts *facts, const struct hea
     switch (problem->kind) {
     case HEALTH_NODE_DOWN:
         describe_node_down (facts, problem->node, subject, text);
+        break;
+    case HEALTH_LINK_BROKEN:
+        describe_link (problem, subject, text);
+        break;
+    case HEALTH_NETWORK_SLOW:
+        snprintf (message, size, "The network of node %s is slow or loses packets: a round trip takes %s.", subject,
+            duration);
+        break;
+    case HEALTH_NODE_SWITCHED_DOWN:
+        snprintf (message, size, "Node %s is switched down, so it answers no client.", subject);
         break;
     case HEALTH_REPLICA_STALLED:
         snprintf (message, size, "Node %s has a replica that cannot apply a log entry.", subject);
@@ -265,6 +298,9 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
         snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
             problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");
+    else if (problem->kind == HEALTH_SHARDS_CLOSED)
+        snprintf (message, size, "%u recovered %s no writes yet.", (unsigned) problem->amount,
+            problem->amount == 1 ? "shard takes" : "shards take");
     else if (problem->kind == HEALTH_REPLICAS_DISAGREE)
         snprintf (message, size, "The replicas of shard %u differ, and it is not known which one is right.",
             (unsigned) problem->amount);

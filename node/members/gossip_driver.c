@@ -213,6 +213,7 @@ void gossip_driver_link_down (struct membership *membership, uint32_t node)
     const struct gossip_member *member = gossip_member_by_node (membership->gossip, node);
     if (member == NULL)
         return;
+    gossip_note_condition (membership->gossip, node, NULL); /* it may restart */
     struct gossip_event event = {.type = GOSSIP_LINK_DOWN, .uuid = member->uuid};
     step (membership, &event);
 }

@@ -98,13 +98,16 @@ static void renew_key (
 {
     struct core *core = membership->core;
     const struct cluster_member *member = &core->config.nodes.nodes[request->node - 1];
+    char why[SURVIVES_BYTES];
     if (member->forbidden)
         refuse_as (membership, call, KEYRING_FORBIDDEN);
     else if (request->node != core->config.node) {
         if (call->source != CALL_CLIENT || !forward_send (membership->calls, call, body, (uint32_t) request->node, 1))
             refuse (membership, call, STATUS_UNAVAILABLE, "NODE_NOT_REACHED",
                 "the node makes its key itself, and cannot be reached from the one that you ask: start it");
-    } else if (own_keys_renew (membership))
+    } else if (!key_restart_is_possible (membership, why))
+        refuse (membership, call, STATUS_FAILED_PRECONDITION, "QUORUM_AT_RISK", why);
+    else if (own_keys_renew (membership))
         answer (membership, call, membership->keyring.record.number);
     else
         refuse (membership, call, STATUS_INTERNAL, "NO_KEY_MADE", "libsodium does not start: look at this machine");

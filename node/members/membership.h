@@ -106,15 +106,23 @@ struct move_watch {
 
 /* What is known of another life of this data folder (twin.c). Each number is 0 until one was heard. */
 struct twin {
-    bool has_moved;       /* the folder last served at another address */
-    bool reached;         /* a frame from another node has arrived in this life */
-    uint64_t contact_ms;  /* when the first gossip did */
-    uint64_t heard;       /* the highest number */
-    uint64_t heard_ms;    /* when the last one came */
-    uint64_t later;       /* that of the last later life that was reported */
-    uint64_t answer;      /* the last answer of an earlier life */
-    uint64_t outlived;    /* the answer after which that life fell silent */
-    uint64_t answered_ms; /* since when its answers have kept coming */
+    bool has_moved;        /* the folder last served at another address */
+    bool reached;          /* a frame from another node has arrived in this life */
+    uint64_t contact_ms;   /* when the first gossip did */
+    uint64_t heard;        /* the highest number */
+    uint64_t heard_ms;     /* when the last one came */
+    uint64_t later;        /* that of the last later life that was reported */
+    uint64_t answer;       /* the last answer of an earlier life */
+    uint64_t outlived;     /* the answer after which that life fell silent */
+    uint64_t answered_ms;  /* since when its answers have kept coming */
+    uint64_t first_events; /* one more than its shards had when it began to serve; 0: not counted yet */
+};
+
+/* Why a node may not stop now. All zeros: it may. */
+struct stop_obstacle {
+    uint32_t node;       /* that must recover first */
+    const char *until;   /* as in struct health_handicap */
+    bool lacks_replicas; /* a shard needs the node however sound the others are */
 };
 
 struct membership {
@@ -125,6 +133,8 @@ struct membership {
     uint64_t gossip_next_ms;
     uint64_t wall_base_ms, wall_checked_ms;
     struct twin twin;
+    struct recovery_call *recovery;                             /* NULL: no cluster.Recover is under way here */
+    struct stop_obstacle stop_obstacles[CLUSTER_NODES_MAX + 1]; /* as of the last diagnosis */
     uint64_t suspended_ms, woke_ms; /* the machine was suspended, in all; end of the last time */
     uint64_t recalled_ms;           /* when the others were last told of the own log, and what they told was kept */
     struct peer_state peers[CLUSTER_NODES_MAX + 1];
@@ -307,11 +317,20 @@ void survives_write (
     const struct membership *membership, const struct health_handicap *handicaps, char text[SURVIVES_BYTES]);
 /* How many nodes, whichever they are, may fail now. -1: a shard has no majority that can write. */
 int survives_count (const struct membership *membership, const struct health_handicap *handicaps);
+/* The one check of whether a node may stop now. `obstacles` is indexed by node number. */
+void survives_stop (const struct membership *membership, const struct health_handicap *handicaps,
+    struct stop_obstacle obstacles[CLUSTER_NODES_MAX + 1]);
 /* Whether any one zone may fail now. A node without a zone is a zone of its own. */
 bool survives_zone (const struct membership *membership, const struct health_handicap *handicaps);
 bool survives_has_zones (const struct membership *membership);
 /* Whether, with all nodes up, any one zone may fail now but not under the rows of `after`. */
 bool survives_zone_ends (const struct membership *membership, const struct placement *after);
+
+/* key_restart.c */
+/* False if a new key for this node would have to wait for a node that is down. */
+bool key_restart_is_possible (const struct membership *membership, char why[SURVIVES_BYTES]);
+/* Pre: the record has this node's next key. */
+bool key_restart_is_due (const struct membership *membership);
 
 /* moves.c */
 #define MOVES_WAITS_BYTES 200

@@ -224,8 +224,8 @@ static bool move_is_possible (
     }
     if (down != 0 && replica_majority_lost (core, shard))
         snprintf (text, MOVES_WAITS_BYTES,
-            "shard %u has no majority, so it cannot move: start node %u first; if the machines are lost, see \"When "
-            "most nodes are lost\" in client/manual/operators/backups.md",
+            "shard %u has no majority, so it cannot move: start node %u first; if the machines are lost, see "
+            "client/manual/operators/recovery.md",
             shard, down);
     else if (taker != 0 || 2 * up <= row.count)
         snprintf (text, MOVES_WAITS_BYTES,

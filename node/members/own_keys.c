@@ -208,7 +208,7 @@ static bool key_step (struct membership *membership, struct change_keyring_reque
     if (changes && row != NULL && has (row->has_next, row->next, next)) {
         if (state->heard_ms == 0)
             state->heard_ms = core->now_ms;
-        else if (core->now_ms >= state->heard_ms + HEARD_MS)
+        else if (core->now_ms >= state->heard_ms + HEARD_MS && key_restart_is_due (membership))
             change_over (membership);
         return false;
     }

@@ -68,8 +68,9 @@ static void tell_impostor (struct membership *membership, uint32_t node, const s
     const struct placed_node *row = placement_node (&membership->placement.record, node);
     struct folder_notice notice = {.known = peer->uuid, .seen = *uuid};
     bool left = core->config.nodes.nodes[node - 1].left;
-    if (row != NULL) /* zero: the next one, or nobody's any more */
-        notice.known = row->has_folder && !left ? row->folder : (struct id){{0}};
+    if (left || row != NULL) /* zero: the next one, or nobody's any more */
+        notice.known = !left && row->has_folder ? row->folder : (struct id){{0}};
+    notice.has_removed = notice.removed = left && core->rules >= RULES_6;
     if (left) /* it was away when it was removed, and knows nothing of it */
         roster_dial_left (membership, node);
     uint8_t *room =
@@ -220,6 +221,13 @@ void peer_identity_notice (struct membership *membership, uint32_t node, struct 
     if (peer->denied_since_ms == 0 || core->now_ms >= peer->denied_ms + DENIED_MS)
         peer->denied_since_ms = core->now_ms;
     peer->denied_ms = core->now_ms;
+    if (core->exit == NODE_EXIT_OK && notice.removed) { /* that is committed and final, so one peer's word is enough */
+        event_log (EVENT_LOG_ERROR,
+            "the node stops: it was removed from the cluster; move its data folder away, and to use this machine "
+            "again, join with a new invitation (maitre node invite)",
+            event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data));
+        core->exit = NODE_EXIT_FOLDER;
+    }
     if (core->exit != NODE_EXIT_OK || !is_denied (membership))
         return;
     event_log (EVENT_LOG_ERROR,

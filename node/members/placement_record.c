@@ -5,7 +5,7 @@
  * has rows, the replicas are then made and dropped while the node runs (upkeep/settle.c); else the process starts again. */
 #include <stdlib.h>
 
-#include "node/members/membership.h"
+#include "node/members/recovery.h"
 #include "node/placement/placement_rows.h"
 #include "schemas/runtime/checksum.h"
 
@@ -102,6 +102,7 @@ void placement_record_overlay (struct membership *membership)
     }
     enum status status = route_map_set_epoch (&core->map, record->epoch);
     maitre_assert (status == STATUS_OK);
+    recovery_overlay (membership);
 }
 
 void placement_record_members (const struct membership *membership, uint32_t shard, struct raft_configuration *members)

@@ -55,8 +55,8 @@ static bool quorum_holds (const struct membership *membership, uint32_t shard, c
     snprintf (objection->text, sizeof objection->text,
         "shard %u would be left with %u of %u replicas, which is no majority of two or more: %s", shard, left, count,
         count < 3 ? "only a cluster with three replicas of each shard can replace one"
-                  : "start the other nodes first; if they are lost, salvage and restore "
-                    "(client/manual/operators/backups.md)");
+                  : "start the other nodes first; if they are lost, recover their shards, or salvage and restore "
+                    "(client/manual/operators/recovery.md)");
     return false;
 }
 

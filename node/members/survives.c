@@ -6,6 +6,7 @@
 
 struct votes {
     uint32_t count, nodes[ROUTE_REPLICAS_MAX];
+    bool needs_all; /* its members still include nodes that a recovery has given up */
 };
 
 static struct votes votes_of (const struct membership *membership, uint32_t shard)
@@ -13,7 +14,9 @@ static struct votes votes_of (const struct membership *membership, uint32_t shar
     const struct core *core = membership->core;
     const struct route_shard *route = route_map_shard (&core->map, shard);
     struct votes votes = {.count = 0};
-    if (membership->placement.record.has_rows) {
+    votes.needs_all =
+        placement_recovers (&membership->placement.record) && placement_moves (&membership->placement.record, shard);
+    if (membership->placement.record.has_rows && !votes.needs_all) {
         votes.count = placement_row_certain (&membership->placement.record, core->config.shards, shard, votes.nodes);
         return votes;
     }
@@ -35,13 +38,49 @@ static bool lives (const struct membership *membership, uint32_t node)
            (node == core->config.node || (member != NULL && member->state == GOSSIP_ALIVE && !core->impostors[node]));
 }
 
+/* Why the node cannot be counted on once another one is gone. NULL: it can. */
+static const char *unreliable_until (
+    const struct membership *membership, const struct health_handicap *handicaps, uint32_t node)
+{
+    if (membership->core->config.nodes.nodes[node - 1].left || !lives (membership, node))
+        return "is back";
+    return handicaps[node].until;
+}
+
+void survives_stop (const struct membership *membership, const struct health_handicap *handicaps,
+    struct stop_obstacle obstacles[CLUSTER_NODES_MAX + 1])
+{
+    const char *until[CLUSTER_NODES_MAX + 1] = {NULL};
+    for (uint32_t node = 1; node <= membership->core->config.nodes.node_count; node++) {
+        obstacles[node] = (struct stop_obstacle){0};
+        until[node] = unreliable_until (membership, handicaps, node);
+    }
+    for (uint32_t shard = 0; shard <= membership->core->config.shards; shard++) {
+        const struct votes votes = votes_of (membership, shard);
+        for (const uint32_t *stops = votes.nodes; stops < votes.nodes + votes.count; stops++) {
+            uint32_t left = 0, missing = 0;
+            for (const uint32_t *other = votes.nodes; other < votes.nodes + votes.count; other++)
+                if (other != stops && (until[*other] == NULL || handicaps[*other].ends_with == *stops))
+                    left++;
+                else if (other != stops)
+                    missing = *other;
+            if (votes.needs_all)
+                obstacles[*stops] = (struct stop_obstacle){.node = *stops, .until = "has finished the recovery"};
+            else if (votes.count < 3)
+                obstacles[*stops] = (struct stop_obstacle){.lacks_replicas = true};
+            else if (left <= votes.count / 2 && !obstacles[*stops].lacks_replicas)
+                obstacles[*stops] = (struct stop_obstacle){.node = missing, .until = until[missing]};
+        }
+    }
+}
+
 /* How many nodes, whichever they are, each shard could spare; -1: one lacks its majority already. */
 static int spare (const struct membership *membership, const bool alive[CLUSTER_NODES_MAX + 1], uint32_t without)
 {
     int least = INT32_MAX;
     for (uint32_t shard = 0; shard <= membership->core->config.shards; shard++) {
         struct votes votes = votes_of (membership, shard);
-        int left = 0, needed = (int) votes.count / 2 + 1;
+        int left = 0, needed = (int) (votes.needs_all ? votes.count : votes.count / 2 + 1);
         for (uint32_t i = 0; i < votes.count; i++)
             left += alive[votes.nodes[i]] && votes.nodes[i] != without;
         least = left - needed < least ? left - needed : least;
@@ -57,7 +96,7 @@ static int tolerance (
     bool reliable[CLUSTER_NODES_MAX + 1] = {false};
     for (uint32_t node = 1; node <= nodes->node_count; node++) {
         writing[node] = !nodes->nodes[node - 1].left && lives (membership, node) && !handicaps[node].blocks;
-        reliable[node] = writing[node] && handicaps[node].until == NULL;
+        reliable[node] = unreliable_until (membership, handicaps, node) == NULL;
     }
     int any = spare (membership, writing, 0);
     if (any <= 0)
@@ -138,7 +177,7 @@ static bool spares_zone (
             bool fails = i == lost || (zone[0] != '\0' && strcmp (zone, nodes[node - 1].zone) == 0);
             left += !fails && (handicaps == NULL || (lives (membership, node) && handicaps[node].until == NULL));
         }
-        if (left <= votes->count / 2)
+        if (left <= votes->count / 2 || votes->needs_all)
             return false;
     }
     return votes->count > 0;

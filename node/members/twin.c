@@ -5,7 +5,7 @@
  * next number after that. So a number far above the own one is of a life that began later, and one just above it is an
  * earlier life's answer to this one.
  *
- * The one that stops is, in this order: one whose folder has just come to another address; one that the other nodes' frames
+ * The one that stops is, in this order: one whose folder has not yet served at its new address; one that the other nodes' frames
  * do not reach; the later one. */
 #include <stdlib.h>
 
@@ -14,8 +14,8 @@
 #define ANSWER_MAX 100         /* lives that began within a tenth of a second: one of them ends, whichever */
 #define UNREACHED_MS 2000      /* other nodes connect, and send a frame each second */
 #define BOTH_REACHED_MS 4000   /* by then an earlier life that is not reached has stopped */
+#define SETTLED_MS 600000      /* after this time at a new address, even an idle folder has moved for good */
 #define ADDRESS_FILE "address" /* the peer address at which this folder last served */
-#define SETTLED_MS 600000      /* after this time at a new address, the folder has moved for good */
 
 static const char *own_address (const struct core *core)
 {
@@ -41,11 +41,31 @@ void twin_open (struct membership *membership)
     free (kept);
 }
 
+/* Whether its shards have got new events in this life. */
+static bool has_served (const struct core *core, struct twin *twin)
+{
+    uint64_t events = 1;
+    if (core->now_ms >= core->started_ms + SETTLED_MS)
+        return true;
+    for (uint32_t shard = 1; shard <= core->config.shards; shard++) {
+        struct replica *replica = core->replicas[shard];
+        uint64_t first = 0, last = 0;
+        if (replica != NULL && (!replica_is_readable (core, replica) || replica->holds_backlog))
+            return false;
+        events += replica != NULL && services_feed (&replica->state, &first, &last) ? last : 0;
+    }
+    twin->first_events = twin->first_events != 0 ? twin->first_events : events;
+    return events > twin->first_events;
+}
+
 void twin_tick (struct membership *membership)
 {
     struct core *core = membership->core;
     struct twin *twin = &membership->twin;
-    if (twin->has_moved && twin->reached && core->now_ms >= core->started_ms + SETTLED_MS)
+    /* Once its leaders count on it again, it gets writes that the old machine lacks. */
+    bool is_alone = twin->contact_ms != 0 && core->now_ms >= twin->contact_ms + UNREACHED_MS &&
+                    (twin->heard == 0 || core->now_ms >= twin->heard_ms + BOTH_REACHED_MS);
+    if (twin->has_moved && twin->reached && core->suspects == 0 && has_served (core, twin) && is_alone)
         keep_address (membership);
     /* An earlier life has fallen silent. Leaders may know it by a number above this one's, and would ignore this one. */
     if (twin->answer > twin->outlived && core->now_ms >= twin->heard_ms + UNREACHED_MS) {

@@ -341,6 +341,8 @@ enum placement_verdict placement_may_replace (const struct placement *record, ui
         return PLACEMENT_NO_SUCH_NODE;
     if (placement_leaves (record, node))
         return PLACEMENT_LEAVING;
+    if (placement_recovers (record))
+        return PLACEMENT_RUNNING;
     uint64_t other = record->running.node;
     if (!record->has_running || other == node || placement_resizes (record) || placement_leaves (record, other))
         return PLACEMENT_FINE;

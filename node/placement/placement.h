@@ -89,6 +89,7 @@ enum placement_verdict {
     PLACEMENT_NEEDS_FIVE,
     PLACEMENT_NODES_DOWN,
     PLACEMENT_TOO_MANY_SHARDS,
+    PLACEMENT_OUTDATED, /* the request was made from an older record */
     PLACEMENT_NO_IDS,
     PLACEMENT_NO_MEMORY,
 };
@@ -147,6 +148,9 @@ void placement_note (struct placement *record, const struct note_moves_request *
 
 /* Whether the change that is under way adds or drops replicas, and concerns no single node. */
 bool placement_resizes (const struct placement *record);
+
+/* Whether it is a recovery (placement_recover.h), for which placement_resizes holds too. */
+bool placement_recovers (const struct placement *record);
 
 /* The replicas from this id on may still be empty. Pre: has_running. */
 uint64_t placement_first_unfilled (const struct placement *record);

@@ -299,7 +299,7 @@ static enum placement_verdict may_remove (
     uint64_t state = placement_member_state (record, node);
     if (state == 0 || state == STANDING_LEFT)
         return PLACEMENT_NO_SUCH_NODE;
-    if (record->has_running && !placement_resizes (record) &&
+    if (record->has_running && (!placement_resizes (record) || placement_recovers (record)) &&
         (record->running.node != node || placement_interrupted (record) != 0))
         return PLACEMENT_RUNNING;
     const struct placed_node *row = placement_node (record, node);

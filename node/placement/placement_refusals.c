@@ -49,6 +49,8 @@ static const struct placement_objection objections[] = {
         "down"},
     [PLACEMENT_TOO_MANY_SHARDS] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
         "a cluster of more than 3332 shards cannot change its replication factor; restore a backup into a new cluster"},
+    [PLACEMENT_OUTDATED] = {STATUS_UNAVAILABLE, "PLACEMENT_CHANGED",
+        "replicas were moved or recovered meanwhile; repeat the command"},
     [PLACEMENT_NO_IDS] = {STATUS_RESOURCE_EXHAUSTED, "NO_MORE_IDS",
         "no replica ids are left in this cluster; report this"},
     [PLACEMENT_NO_MEMORY] = {STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY", "the request is too large; report this"},
@@ -69,6 +71,9 @@ void placement_explain (
                                       : "wait for it (maitre cluster status shows what it needs)";
     if (verdict != PLACEMENT_RUNNING)
         snprintf (message, size, "%s", placement_objection (verdict)->message);
+    else if (placement_recovers (record))
+        snprintf (message, size,
+            "shards are being recovered; %s, or name a further lost node with maitre cluster recover", wait);
     else if (placement_resizes (record))
         snprintf (message, size, "the number of replicas is changing; %s", wait);
     else if (placement_leaves (record, node))

@@ -71,7 +71,7 @@ static enum placement_verdict may_set (
         return PLACEMENT_BAD_FACTOR;
     if (!placement_rows_fit (shard_count, PLACEMENT_FACTOR_HIGH))
         return PLACEMENT_TOO_MANY_SHARDS;
-    if (record->has_running && !placement_resizes (record))
+    if (record->has_running && (!placement_resizes (record) || placement_recovers (record)))
         return PLACEMENT_RUNNING;
     if (request->replication == PLACEMENT_FACTOR_LOW)
         return PLACEMENT_FINE;

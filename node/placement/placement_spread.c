@@ -362,3 +362,33 @@ bool placement_spread_resize (const struct placement_spread *spread, uint32_t sy
         fits = resize_row (&work, shard, shard == 0 ? system_width : width (&work));
     return fits;
 }
+
+/* ---- recovery */
+
+void placement_spread_load (const struct placement_spread *spread, uint32_t load[NODES_MAX])
+{
+    struct work work;
+    count (&work, spread);
+    memcpy (load, work.load, sizeof work.load);
+}
+
+void placement_spread_refill (const struct placement_spread *spread, uint32_t load[NODES_MAX], uint32_t shard,
+    uint32_t wanted, struct placement_row *row)
+{
+    struct work work = {.spread = spread};
+    memcpy (work.load, load, sizeof work.load);
+    for (uint64_t id = spread->first + shard; row->count < wanted; id += spread->shard_count + 1) {
+        uint32_t taker = find_taker (&work, row, row->count);
+        if (taker == 0)
+            return;
+        give (&work, row, row->count, (struct placement_slot){.node = taker, .replica = id});
+        load[taker]++;
+    }
+}
+
+bool placement_spread_leaders (const struct placement_spread *spread)
+{
+    struct work work;
+    count (&work, spread);
+    return spread_leaders (&work);
+}

@@ -33,6 +33,14 @@ WARN_UNUSED bool placement_spread_out (const struct placement_spread *spread, ui
 /* Each row gains or loses one replica on its way to its width. None gains one while a node is down. */
 WARN_UNUSED bool placement_spread_resize (const struct placement_spread *spread, uint32_t system_width);
 
+/* For a recovery. `load` has the number of replicas by node. A refill widens the row up to `wanted` replicas, as far as
+ * there are nodes, with up to PLACEMENT_REPLICAS_MAX new ids for each shard. */
+void placement_spread_load (const struct placement_spread *spread, uint32_t load[PLACEMENT_MEMBERS_COUNT_MAX + 1]);
+void placement_spread_refill (const struct placement_spread *spread, uint32_t load[PLACEMENT_MEMBERS_COUNT_MAX + 1],
+    uint32_t shard, uint32_t wanted, struct placement_row *row);
+/* Chooses the preferred leaders of all rows anew. */
+WARN_UNUSED bool placement_spread_leaders (const struct placement_spread *spread);
+
 /* Ids that one change may use. */
 #define PLACEMENT_SPREAD_IDS(shard_count) (2 * ((uint64_t) (shard_count) + 1))
 

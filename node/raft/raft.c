@@ -4,6 +4,9 @@
 #include <stdlib.h>
 
 #define TERM_MAX (UINT64_C (1) << 62)
+/* The candidate and then a voter each wait for the sync that is under way, and for their own. */
+#define ELECTION_SYNCS 4
+#define SYNC_MS_MAX 5000
 
 static uint64_t or_default (uint64_t value, uint64_t fallback)
 {
@@ -332,6 +335,9 @@ enum status raft_step (struct raft *raft, const struct raft_event *event, struct
     case RAFT_DOUBT:
         doubt (raft, event->sequence, effects);
         break;
+    case RAFT_FORCE:
+        raft_configuration_force (raft, event->term, event->configuration, effects);
+        break;
     case RAFT_TURN_END:
         turn_end (raft, event->busy, effects);
         break;
@@ -357,15 +363,15 @@ void raft_compact (struct raft *raft, uint64_t index)
 uint64_t raft_deadline_ms (const struct raft *raft)
 {
     if (raft->role != RAFT_LEADER)
-        return raft->election_deadline_ms;
+        return raft_vote_deadline_ms (raft);
     uint64_t deadline =
         raft_rests (raft) ? raft->rest_tick_ms : (raft->heartbeat_slot + 1) * raft->options.heartbeat_ms;
     if (raft->standby_deadline_ms < deadline)
         deadline = raft->standby_deadline_ms;
-    if (raft->check_deadline_ms < deadline)
-        deadline = raft->check_deadline_ms;
-    if (raft->transfer_target != 0 && raft->transfer_deadline_ms < deadline)
-        deadline = raft->transfer_deadline_ms;
+    if (raft->check_deadline_ms + raft->disk_wait_ms < deadline)
+        deadline = raft->check_deadline_ms + raft->disk_wait_ms;
+    if (raft->transfer_target != 0 && raft->transfer_deadline_ms + raft->disk_wait_ms < deadline)
+        deadline = raft->transfer_deadline_ms + raft->disk_wait_ms;
     return deadline;
 }
 
@@ -401,6 +407,11 @@ void raft_fitness_set (struct raft *raft, enum raft_fitness fitness)
     raft->fitness = fitness;
 }
 
+void raft_sync_time_set (struct raft *raft, uint32_t sync_ms)
+{
+    raft->disk_wait_ms = ELECTION_SYNCS * (uint64_t) (sync_ms < SYNC_MS_MAX ? sync_ms : SYNC_MS_MAX);
+}
+
 bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_peer_status *status)
 {
     int place = raft_configuration_place (&raft->configuration, replica);
@@ -416,6 +427,7 @@ bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_pe
         .link_down = peer->link_down,
         .suspect = peer->suspect || peer->amnesia,
         .snapshotting = peer->state == RAFT_PEER_SNAPSHOT,
+        .may_lead = raft_transfer_eligible (raft, (uint32_t) place),
     };
     return true;
 }

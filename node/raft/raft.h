@@ -86,6 +86,9 @@ bool raft_configuration_alone (const struct raft_configuration *configuration, u
 /* Ascending replica ids, nodes and roles that exist, at least one voter unless it is empty. */
 bool raft_configuration_valid (const struct raft_configuration *configuration);
 
+/* The highest value that a majority of each half has reached; values[i] goes with members[i]. */
+uint64_t raft_quorum_reached (const struct raft_configuration *configuration, const uint64_t *values);
+
 /* ---- log entries and messages ---- */
 
 enum raft_entry_type {
@@ -167,6 +170,7 @@ enum raft_event_type {
     RAFT_CAMPAIGN,      /* start a pre-vote now */
     RAFT_DOUBT,         /* .sequence: another life spoke for this replica: it is suspect, under this new life */
     RAFT_TURN_END,      /* .busy: emit what this turn collected */
+    RAFT_FORCE, /* .term, .configuration: for a recovery, log these members in that later term, without any quorum */
 };
 
 struct raft_event {
@@ -317,6 +321,10 @@ bool raft_restore_resets (const struct raft *raft, uint64_t index, uint64_t term
 /* The leader learns it with the next heartbeat. */
 void raft_fitness_set (struct raft *raft, enum raft_fitness fitness);
 
+/* How long a majority takes for a sync. Elections, handovers and acknowledgements get that much more time, or a group on
+ * slow disks would never finish one. A silent leader is noticed as quickly as ever. */
+void raft_sync_time_set (struct raft *raft, uint32_t sync_ms);
+
 /* When RAFT_TICK next has something to do, if nothing else happens. */
 uint64_t raft_deadline_ms (const struct raft *raft);
 
@@ -367,6 +375,7 @@ struct raft_peer_status {
     uint64_t heard_ms; /* when it last answered; only with a life */
     enum raft_fitness fitness;
     bool link_down, suspect, snapshotting;
+    bool may_lead; /* RAFT_TRANSFER would accept it */
 };
 bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_peer_status *status);
 

@@ -245,6 +245,27 @@ enum status raft_configuration_change (
     return STATUS_OK;
 }
 
+/* The term and the entry are written in one batch, so this happens once, whenever the node crashes. */
+void raft_configuration_force (
+    struct raft *raft, uint64_t term, const struct raft_configuration *members, struct raft_effects *effects)
+{
+    if (raft->term >= term)
+        return;
+    uint8_t payload[RAFT_CONFIGURATION_BYTES_MAX];
+    struct raft_entry entry = {.index = raft_log_last (&raft->log) + 1,
+        .term = term,
+        .payload = bytes_of (payload, raft_configuration_encode (members, payload)),
+        .type = RAFT_ENTRY_CONFIGURATION};
+    entry.checksum = raft_entry_checksum (raft->options.shard, &entry);
+    if (raft_log_append (&raft->log, &entry) != STATUS_OK)
+        return; /* without memory, nothing has changed */
+    raft_role_follow (raft, term, 0, effects);
+    raft_persist_log (raft, entry.index);
+    raft_configuration_use (raft, members, entry.index);
+    raft->emptied = false;
+    raft_vote_prepare (raft, effects);
+}
+
 static void leave_joint (struct raft *raft)
 {
     struct raft_configuration next = {0};

@@ -114,6 +114,7 @@ struct raft_batch {
 struct raft {
     struct raft_options options;
     enum raft_fitness fitness;
+    uint64_t disk_wait_ms; /* is added to each timeout for something that needs syncs: raft_sync_time_set */
     struct raft_configuration configuration;      /* effective: the newest of the log */
     struct raft_configuration base_configuration; /* as of the snapshot index */
     uint64_t configuration_index;
@@ -139,6 +140,7 @@ struct raft {
     uint64_t election_deadline_ms, leader_contact_ms;
     bool leader_lost; /* the link to the leader broke: stickiness has ended */
     unsigned quick_tries;
+    bool awaits_votes; /* it has voted, for itself or another, and that election is open */
     bool campaign_transfer;
     bool campaign_refused; /* a rival has a vote */
     bool campaign_skips;   /* its term is past all that suspects can have forgotten: they may decide it (R12) */
@@ -213,14 +215,14 @@ void raft_configuration_use (struct raft *raft, const struct raft_configuration 
 void raft_configuration_reload (struct raft *raft);
 enum status raft_configuration_change (
     struct raft *raft, const struct raft_configuration *wanted, struct raft_effects *effects) WARN_UNUSED;
+void raft_configuration_force (
+    struct raft *raft, uint64_t term, const struct raft_configuration *members, struct raft_effects *effects);
 /* After a commit: leaves a joint configuration. */
 void raft_configuration_committed (struct raft *raft);
 /* At the end of a turn: a leader that was voted out tells the voter that holds most to take over, and steps down. */
 void raft_configuration_leave (struct raft *raft, struct raft_effects *effects);
 
 /* ---- raft_quorum.c ---- */
-/* The highest value that a majority of each half has reached; values[i] goes with members[i]. */
-uint64_t raft_quorum_reached (const struct raft_configuration *configuration, const uint64_t *values);
 enum raft_tally {
     RAFT_TALLY_OPEN,
     RAFT_TALLY_WON,
@@ -266,6 +268,10 @@ void raft_vote_reply (struct raft *raft, const struct raft_message *message, str
 void raft_vote_tick (struct raft *raft, struct raft_effects *effects);
 void raft_vote_persisted (struct raft *raft, struct raft_effects *effects);
 void raft_vote_link_down (struct raft *raft);
+static inline uint64_t raft_vote_deadline_ms (const struct raft *raft)
+{
+    return raft->election_deadline_ms + (raft->awaits_votes ? raft->disk_wait_ms : 0);
+}
 
 /* ---- raft_append.c ---- */
 enum status raft_append_receive (
@@ -292,6 +298,8 @@ struct raft_peer *raft_replicate_heard (struct raft *raft, const struct raft_mes
 
 void raft_standby_sent (const struct raft *raft, struct raft_peer *peer);
 void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer);
+/* Unmarks the members that acknowledge entries much later than the quickest marked one. Returns that one's mean time. */
+uint64_t raft_standby_keep_quick (const struct raft *raft, bool marked[RAFT_MEMBERS_MAX]);
 /* Once in each turn of a leader: marks the members that get no entries now. */
 void raft_standby_choose (struct raft *raft, bool busy, bool stands_by[RAFT_MEMBERS_MAX]);
 
@@ -326,6 +334,7 @@ void raft_snapshot_sent (struct raft *raft, const struct raft_event *event);
 void raft_snapshot_restore (struct raft *raft, const struct raft_event *event, struct raft_effects *effects);
 
 /* ---- raft_transfer.c ---- */
+bool raft_transfer_eligible (const struct raft *raft, uint32_t member);
 enum status raft_transfer_begin (struct raft *raft, uint64_t target) WARN_UNUSED;
 /* TimeoutNow to the life of the member that the leader has heard. Pre: not ourselves. */
 void raft_transfer_offer (struct raft *raft, uint32_t member, struct raft_effects *effects);

@@ -79,7 +79,9 @@ void raft_read_confirm (struct raft *raft, struct raft_effects *effects)
 /* Those who answer heartbeats, but for whom we know to be gone. */
 static bool answers (const struct raft *raft, const struct raft_peer *peer)
 {
-    return raft_peer_counts (peer) && !peer->link_down &&
+    /* The speed of a follower that acknowledges no entry is not known. */
+    bool is_stuck = peer->timed_index != 0 && raft->now_ms > peer->timed_ms + raft->options.election_min_ms;
+    return raft_peer_counts (peer) && !peer->link_down && !is_stuck &&
            raft->now_ms < peer->heard_ms + 2 * (uint64_t) (peer->pulses ? RAFT_PULSE_MS : raft->options.heartbeat_ms);
 }
 
@@ -88,7 +90,8 @@ static bool choose (const struct raft *raft, bool asked[RAFT_MEMBERS_MAX])
 {
     bool candidates[RAFT_MEMBERS_MAX] = {false};
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        candidates[i] = answers (raft, &raft->peers[i]);
+        candidates[i] = (int) i != raft->self && answers (raft, &raft->peers[i]);
+    (void) raft_standby_keep_quick (raft, candidates);
     return raft_quorum_choose (raft, candidates, asked);
 }
 

@@ -251,7 +251,7 @@ void raft_replicate_all (struct raft *raft, bool busy, struct raft_effects *effe
 /* Messages may be lost although their connection lives on: begin again from what is known to match. */
 static void resend_overdue (struct raft *raft, struct raft_peer *peer)
 {
-    uint64_t wait_ms = (uint64_t) RESEND_TRIPS * raft->options.election_min_ms / 10;
+    uint64_t wait_ms = (uint64_t) RESEND_TRIPS * raft->options.election_min_ms / 10 + raft->disk_wait_ms / 2;
     bool waits = peer->suspect || peer->amnesia; /* also one that counts because all agreed on this leader (R12) */
     if (waits && peer->state == RAFT_PEER_REPLICATE && peer->next == peer->match + 1) {
         peer->state = RAFT_PEER_PROBE; /* keep telling a suspect what it waits for */
@@ -298,7 +298,7 @@ void raft_replicate_tick (struct raft *raft)
 bool raft_replicate_check_quorum (struct raft *raft)
 {
     maitre_assert (raft->role == RAFT_LEADER);
-    if (raft->now_ms < raft->check_deadline_ms || PLANTED (R10_NO_CHECK_QUORUM))
+    if (raft->now_ms < raft->check_deadline_ms + raft->disk_wait_ms || PLANTED (R10_NO_CHECK_QUORUM))
         return true;
     raft->check_deadline_ms = raft->now_ms + raft->options.election_max_ms;
     if (raft_rests (raft))

@@ -80,8 +80,10 @@ void raft_role_follow (struct raft *raft, uint64_t term, uint64_t leader, struct
         raft->ack_pending = false;
         raft->matched_index = 0;
     }
-    if (leader != 0)
+    if (leader != 0) {
         raft->split_tries = 0;
+        raft->awaits_votes = false;
+    }
     if (leader != raft->leader) {
         raft->suspect_target = UINT64_MAX;
         raft->ack_pending = false;
@@ -131,7 +133,7 @@ void raft_role_lead (struct raft *raft, struct raft_effects *effects)
     uint64_t last = raft_log_last (&raft->log);
     raft->role = RAFT_LEADER;
     raft->leader = raft->options.replica;
-    raft->leader_lost = false;
+    raft->leader_lost = raft->awaits_votes = false;
     raft->quick_tries = raft->split_tries = 0;
     raft->ack_pending = false;
     raft->transfer_target = 0;

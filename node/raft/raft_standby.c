@@ -43,18 +43,26 @@ static uint64_t waiting_since_ms (const struct raft *raft, const struct raft_pee
     return peer->timed_index != 0 ? peer->timed_ms : raft->now_ms;
 }
 
+uint64_t raft_standby_keep_quick (const struct raft *raft, bool marked[RAFT_MEMBERS_MAX])
+{
+    uint64_t least_ms = raft->options.election_min_ms;
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        if (marked[i] && raft->peers[i].round_trips_ms / SAMPLES < least_ms)
+            least_ms = raft->peers[i].round_trips_ms / SAMPLES;
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        marked[i] = marked[i] && raft->peers[i].round_trips_ms / SAMPLES < 2 * least_ms + SLOWER_MS;
+    return least_ms;
+}
+
 /* Marks the followers that get new entries at once, and returns the delay at which one is replaced. 0: all are needed. */
 static uint64_t choose (const struct raft *raft, bool chosen[RAFT_MEMBERS_MAX])
 {
     bool quick[RAFT_MEMBERS_MAX] = {false};
-    uint64_t least_ms = raft->options.election_min_ms;
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        if (is_in_step (raft, i) && raft->peers[i].round_trips_ms / SAMPLES < least_ms)
-            least_ms = raft->peers[i].round_trips_ms / SAMPLES;
-    uint64_t limit_ms = 2 * least_ms + LATE_MS;
+        quick[i] = is_in_step (raft, i);
+    uint64_t limit_ms = 2 * raft_standby_keep_quick (raft, quick) + LATE_MS;
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        quick[i] = is_in_step (raft, i) && raft->peers[i].round_trips_ms / SAMPLES < 2 * least_ms + SLOWER_MS &&
-                   raft->now_ms < waiting_since_ms (raft, &raft->peers[i]) + limit_ms;
+        quick[i] = quick[i] && raft->now_ms < waiting_since_ms (raft, &raft->peers[i]) + limit_ms;
     return raft_quorum_choose (raft, quick, chosen) ? limit_ms : 0;
 }
 

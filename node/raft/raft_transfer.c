@@ -5,7 +5,7 @@
 #define APPLY_LAG                                                                                                      \
     4096 /* who has more to apply answers nobody for a while once it leads: only if nobody else is there */
 
-static bool eligible (const struct raft *raft, uint32_t member)
+bool raft_transfer_eligible (const struct raft *raft, uint32_t member)
 {
     const struct raft_peer *peer = &raft->peers[member];
     maitre_assert (member < raft->configuration.count);
@@ -29,7 +29,7 @@ enum status raft_transfer_begin (struct raft *raft, uint64_t target)
         return STATUS_UNAVAILABLE;
     int best = -1;
     for (uint32_t i = 0; i < raft->configuration.count; i++) {
-        if (!eligible (raft, i) || (target != 0 && raft->configuration.members[i].replica != target))
+        if (!raft_transfer_eligible (raft, i) || (target != 0 && raft->configuration.members[i].replica != target))
             continue;
         if (best < 0 || better (raft, &raft->peers[i], &raft->peers[best]))
             best = (int) i;
@@ -58,7 +58,7 @@ void raft_transfer_try (struct raft *raft, struct raft_effects *effects)
         return;
     maitre_assert (raft->role == RAFT_LEADER);
     int place = raft_configuration_place (&raft->configuration, raft->transfer_target);
-    if (place < 0 || !eligible (raft, (uint32_t) place)) {
+    if (place < 0 || !raft_transfer_eligible (raft, (uint32_t) place)) {
         raft->transfer_target = 0;
         return;
     }
@@ -71,7 +71,8 @@ void raft_transfer_try (struct raft *raft, struct raft_effects *effects)
 void raft_transfer_tick (struct raft *raft)
 {
     maitre_assert (raft->role == RAFT_LEADER);
-    if (raft->transfer_target == 0 || raft->now_ms < raft->transfer_deadline_ms || PLANTED (R15_NEVER_GIVES_UP))
+    if (raft->transfer_target == 0 || raft->now_ms < raft->transfer_deadline_ms + raft->disk_wait_ms ||
+        PLANTED (R15_NEVER_GIVES_UP))
         return;
     raft->transfer_target = 0; /* R15: back to work */
     raft->transfer_sent = false;

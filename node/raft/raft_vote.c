@@ -164,6 +164,7 @@ static void ask_all (struct raft *raft, uint8_t type, uint64_t term, uint8_t fla
 void raft_vote_prepare (struct raft *raft, struct raft_effects *effects)
 {
     maitre_assert (raft->role != RAFT_LEADER);
+    raft->awaits_votes = false;
     if (!raft_may_campaign (raft)) {            /* learners and removed replicas never campaign (R11) */
         if (raft->emptied && raft->leader != 0) /* its node must not go on reporting that leader */
             raft_role_follow (raft, raft->term, 0, effects);
@@ -201,6 +202,7 @@ void raft_vote_campaign (struct raft *raft, bool transfer, uint64_t skipped, str
     raft->campaign_transfer = transfer;
     raft->campaign_skips = skipped > 0;
     raft->campaign_refused = false;
+    raft->awaits_votes = true;
     raft_persist_hard_state (raft, raft->term + 1 + (PLANTED (R12_TERM_AGAIN) ? 0 : skipped), raft->options.replica);
     clear_votes (raft); /* the own vote counts when it is synced: raft_vote_persisted */
     raft_role_arm (raft);
@@ -259,6 +261,7 @@ static void answer_vote (struct raft *raft, const struct raft_message *message, 
         raft_persist_hard_state (raft, raft->term, message->from);
         raft_role_follow (raft, raft->term, 0, effects);
         raft_role_arm (raft); /* give it the time to win */
+        raft->awaits_votes = true;
     }
     struct raft_message *reply = PLANTED (R1_VOTE_BEFORE_SYNC)
                                      ? raft_send_now (raft, effects, RAFT_VOTE_REPLY, message->from)
@@ -313,7 +316,7 @@ void raft_vote_reply (struct raft *raft, const struct raft_message *message, str
 void raft_vote_tick (struct raft *raft, struct raft_effects *effects)
 {
     maitre_assert (raft->role != RAFT_LEADER);
-    if (raft->now_ms >= raft->election_deadline_ms)
+    if (raft->now_ms >= raft_vote_deadline_ms (raft))
         raft_vote_prepare (raft, effects);
-    maitre_assert (raft->role != RAFT_FOLLOWER || raft->election_deadline_ms > raft->now_ms);
+    maitre_assert (raft->role != RAFT_FOLLOWER || raft_vote_deadline_ms (raft) > raft->now_ms);
 }

@@ -24,6 +24,12 @@ struct principal {
 };
 
 /* Fixed for the life of a shard. */
+/* The latest recovery of the cluster that the node knows of (node/placement/placement_recover.h). */
+struct services_recovery {
+    uint8_t number;      /* 0: there was none */
+    bool affected[4097]; /* by shard: it may have lost its last writes */
+};
+
 struct services_config {
     uint32_t shard;          /* 0 is the system shard */
     uint32_t shard_count;    /* user shards */
@@ -35,6 +41,7 @@ struct services_config {
     uint64_t cluster;        /* tells its cursors from another cluster's */
     uint64_t rules_known;    /* 0: RULES_NEWEST; lower ones make an older release of this one, for the simulator */
     bool screening;          /* for node/legacy: a trial with the checks of version 3 */
+    const struct services_recovery *recovery; /* borrowed; may be NULL */
 };
 
 /* A read of the feed that found nothing and may wait: what it waits for. */

@@ -186,6 +186,9 @@ void services_restored (const struct services_config *config, struct state *stat
  * that provider. */
 void services_restored_short_names (struct state *state, struct state *system, struct arena *arena);
 
+/* Whether the affected shards have heard again of all joint bookings that this shard shares with them. */
+bool services_recovery_is_settled (const struct services_recovery *recovery, struct state *state);
+
 /* Recounts every counter, usage and index from the reservations and orders. Returns false and writes what differs
  * (NUL-terminated, cut at size) on drift. Slow: for tests, the simulator and cluster.Reconcile. */
 #define SERVICES_CHECK_ARENA_BYTES (2 * SERVICES_ARENA_BYTES_MIN) /* that its arena must have left */

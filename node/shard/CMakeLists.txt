@@ -1,1 +1,1 @@
-maitred_room(shard DEPS fiber raft machine services placement generated runtime)
+maitred_room(shard DEPS fiber health raft machine services placement generated runtime)

@@ -24,11 +24,7 @@ static void leadership_gained (struct shard *self)
     self->ready_index = self->status.last_index; /* the no-op: nothing can be behind it yet */
     maitre_assert (self->ready_index >= self->committed);
     self->leader_since_ms = self->now_ms;
-    bool came_back =
-        self->balance_tried_ms != 0 && self->now_ms < self->balance_tried_ms + self->balance_after_ms + BALANCE_BACK_MS;
-    if (!came_back)
-        self->balance_after_ms = BALANCE_AFTER_MS;
-    self->balance_next_ms = self->now_ms + self->balance_after_ms;
+    shard_leadership_gained (self);
     self->housekeeping_index = 0; /* X5: what an earlier term proposed is fenced by that term */
     self->housekeeping_next_ms = self->now_ms;
     self->raise_index = 0;
@@ -104,7 +100,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->read_queue = config->read_queue;
     self->write_queue = config->write_queue;
     self->find_index = config->find_index;
-    self->balance = config->balance;
+    self->view = config->view;
     self->shares = config->shares;
     self->waiting_deadline_ms = self->readers.until_ms = self->txns.again_ms = self->places.next_ms = UINT64_MAX;
     self->now_ms = now_ms;
@@ -182,6 +178,11 @@ static void turn_open (struct shard *self)
         return;
     self->turn_open = true;
     age_log (self);
+    if (self->services.recovery != NULL && self->services.recovery->number != self->recovery) {
+        self->recovery = self->services.recovery->number;
+        self->housekeeping_next_ms = self->now_ms;
+        shard_places_close (self); /* it tells everybody again */
+    }
     raft_effects_reset (&self->raft_effects);
     output_reset (&self->output);
     self->replies_count = self->jobs_count = self->asks_count = self->chunks_count = self->acks_count = 0;
@@ -292,40 +293,12 @@ void shard_step (struct shard *self, const struct shard_event *event)
     case SHARD_EVENT_TRUST:
         shard_trust_set (self, event->trust);
         break;
+    case SHARD_EVENT_FORCE:
+        shard_members_force (self, event->force.term, event->force.node);
+        break;
     case SHARD_EVENT_PLACE:
         shard_members_want (self, event->members);
         break;
-    }
-}
-
-/* Rank 0 is where placement wants the leader: leaderships spread evenly once everybody has caught up. A rank 0 that does
- * not take over, or gives it back (its disk is full, it drains), is asked less and less often: each try stops writes. */
-static void balance (struct shard *self)
-{
-    if (!self->balance || self->now_ms < self->balance_next_ms || !shard_ready (self))
-        return;
-    self->balance_next_ms = self->now_ms + BALANCE_AFTER_MS;
-    maitre_assert (self->status.role == RAFT_LEADER);
-    const struct raft_configuration *members = raft_configuration (self->raft);
-    for (uint32_t i = 0; i < members->count; i++) {
-        const struct raft_member *member = &members->members[i];
-        struct raft_peer_status peer;
-        if (member->rank != 0 || member->replica == self->replica || (member->roles & RAFT_VOTER) == 0)
-            continue;
-        if (!raft_peer_status (self->raft, member->replica, &peer) || peer.link_down || peer.suspect ||
-            peer.snapshotting || peer.match + 64 < self->status.last_index ||
-            (peer.applied != 0 && peer.applied + BALANCE_APPLY_LAG < self->status.commit))
-            continue; /* a leader that first has to apply what it missed would answer nobody meanwhile */
-        struct raft_event event = {.type = RAFT_TRANSFER, .replica = member->replica};
-        if (shard_raft_step (self, &event) != STATUS_OK)
-            return; /* it cannot at the moment; nothing has stopped */
-        self->balance_tried_ms = self->now_ms;
-        self->balance_after_ms *= 2;
-        maitre_assert (self->balance_after_ms >= BALANCE_AFTER_MS);
-        if (self->balance_after_ms > BALANCE_AFTER_MS_MAX)
-            self->balance_after_ms = BALANCE_AFTER_MS_MAX;
-        self->balance_next_ms = self->now_ms + self->balance_after_ms;
-        return;
     }
 }
 
@@ -384,7 +357,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
         shard_housekeeping (self);
         shard_txn_step (self);
         shard_places_step (self);
-        balance (self);
+        shard_leadership_step (self);
         shard_members_step (self);
         shard_snapshot_receive_expire (self);
         shard_snapshot_pump (self);
@@ -495,11 +468,6 @@ bool shard_pulse_from (
     return !self->fatal && raft_pulse_from (self->raft, node, is_busy ? RAFT_PULSE_NONE : pulse, self->now_ms);
 }
 
-void shard_balance_set (struct shard *self, bool on)
-{
-    self->balance = on;
-}
-
 bool shard_leads (const struct shard *self)
 {
     return self->status.role == RAFT_LEADER && self->status.read_ready;
@@ -523,6 +491,7 @@ void shard_status_get (const struct shard *self, struct shard_status *status)
         .replica = self->replica,
         .role = self->status.role,
         .term = self->status.term,
+        .last_term = self->status.last_term,
         .snapshot_index = self->status.snapshot_index,
         .last_index = self->status.last_index,
         .commit_index = self->status.commit,

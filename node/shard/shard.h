@@ -35,6 +35,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "node/health/leadership.h"
 #include "node/machine/machine.h"
 #include "node/raft/raft.h"
 #include "node/services/base/find_index.h"
@@ -138,8 +139,8 @@ struct shard_config {
     /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
     struct call_queue *read_queue, *write_queue;
     struct find_index *find_index; /* shared by the shards of a node; may be NULL */
-    bool shares;  /* refuse the writes of a caller who has used up their share: node/services/frame/share/share.h */
-    bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
+    bool shares; /* refuse the writes of a caller who has used up their share: node/services/frame/share/share.h */
+    const struct leadership_view *view; /* borrowed. NULL: it hands over only if it is not fit to serve */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */
     uint64_t founding_rules;
@@ -166,6 +167,7 @@ enum shard_event_type {
     SHARD_EVENT_QUEUED,  /* it is the turn of a call of this shard: call_queue_next */
     SHARD_EVENT_COMPARE, /* a leader logs a marker at which every replica hashes its state: shard_compare_proposed */
     SHARD_EVENT_TRUST,   /* the result of a check of the state */
+    SHARD_EVENT_FORCE,   /* this replica, on that node, becomes the sole voter: see RAFT_FORCE */
 };
 
 /* A call as it reaches the replica that should answer it. */
@@ -195,6 +197,10 @@ struct shard_event {
             uint32_t node;
             bool up;
         } link;
+        struct {
+            uint64_t term;
+            uint32_t node;
+        } force;
         enum shard_trust trust;
         uint32_t transfer_node;
         uint64_t compact_index;
@@ -288,7 +294,7 @@ struct shard_status {
     uint32_t shard;
     uint64_t replica;
     enum raft_role role;
-    uint64_t term;
+    uint64_t term, last_term;
     uint64_t snapshot_index, last_index, commit_index, applied_index;
     uint32_t leader_node; /* 0: not known */
     uint64_t log_time_ms;
@@ -340,8 +346,11 @@ enum raft_pulse shard_pulse_for (const struct shard *self, uint32_t node);
 bool shard_pulse_from (
     struct shard *self, uint32_t node, enum raft_pulse pulse, uint64_t now_ms, uint64_t wall_median_ms);
 
-/* False while the node drains: it then does not ask for leaderships back. */
-void shard_balance_set (struct shard *self, bool balance);
+/* The replica is about to be emptied, so any other voter should lead. */
+void shard_withdraw (struct shard *self);
+
+/* Whether every majority that this leader reaches needs a voter whose disk is full. */
+bool shard_lacks_room (const struct shard *self, uint32_t leader_node);
 
 /* The number of rules that the cluster goes by: where this replica leads, it raises the shard's number to it. Only what every
  * node of the cluster can run: others halt at the entry. */
@@ -380,6 +389,9 @@ const struct raft_entry *shard_log_entry (const struct shard *self, uint64_t ind
 
 /* The term of an applied entry, or of the one before the log's first; 0 if the log does not reach back to it. */
 uint64_t shard_log_term (const struct shard *self, uint64_t index);
+
+/* The log time of the last command in the log, whether it is applied or not. */
+uint64_t shard_log_last_time_ms (struct shard *self);
 
 /* What a leader knows of one replica, for display. */
 struct shard_progress {

@@ -178,6 +178,7 @@ struct shard_compare {
 
 /* How many voters a leader knows of, itself included, as of the last turn. */
 struct shard_voters {
+    uint32_t sound_learners; /* that are not known to be corrupt */
     uint32_t all, stalled, corrupt;
 };
 
@@ -262,7 +263,9 @@ struct shard {
     bool parts_discarded; /* this leadership has removed what an earlier one left unfinished (entry.h) */
 
     struct log_time log_time;
-    bool balance;
+    const struct leadership_view *view;
+    bool withdrawn;
+    uint8_t recovery; /* the latest that it has noticed */
 
     uint64_t rules;        /* in force, of what is applied */
     uint64_t rules_wanted; /* the cluster's */
@@ -277,6 +280,7 @@ struct shard {
     struct raft_status status; /* refreshed after each event */
     uint64_t ready_index;      /* no-op of the present leadership */
     uint64_t leader_since_ms;
+    uint64_t outdone_since_ms; /* since when another voter is clearly better; 0: none is */
     uint64_t balance_next_ms, balance_after_ms;
     uint64_t balance_tried_ms;   /* 0: never */
     uint64_t housekeeping_index; /* in flight; 0: none */
@@ -359,8 +363,13 @@ WARN_UNUSED enum status shard_raft_step (struct shard *self, struct raft_event *
 /* As a leader, it may answer from its rows and derive writes from them, once it has applied what is committed. */
 bool shard_may_serve (const struct shard *self);
 bool shard_majority_stalled (const struct shard *self);
-void shard_fitness_step (struct shard *self); /* a leader that is not fit hands over */
+enum raft_fitness shard_fitness (const struct shard *self);
+void shard_fitness_step (struct shard *self);
 void shard_trust_set (struct shard *self, enum shard_trust trust);
+
+/* shard_leadership.c */
+void shard_leadership_gained (struct shard *self);
+void shard_leadership_step (struct shard *self);
 
 /* shard_guard.c */
 void shard_guard_init (struct shard *self, const struct shard_config *config);
@@ -529,6 +538,7 @@ void shard_compare_discard (struct shard *self); /* the state is replaced */
 
 /* shard_members.c */
 void shard_members_want (struct shard *self, const struct raft_configuration *members);
+void shard_members_force (struct shard *self, uint64_t term, uint32_t node);
 void shard_members_step (struct shard *self);
 
 /* shard_snapshot_send.c, shard_snapshot_receive.c */

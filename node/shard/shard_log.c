@@ -18,6 +18,19 @@ uint64_t shard_log_term (const struct shard *self, uint64_t index)
     return index <= self->applied ? raft_term_at (self->raft, index) : 0;
 }
 
+uint64_t shard_log_last_time_ms (struct shard *self)
+{
+    for (uint64_t index = self->status.last_index; index > self->applied; index--) {
+        const struct raft_entry *entry = raft_entry (self->raft, index);
+        struct log_entry header;
+        arena_reset (self->scratch);
+        if (entry->type == RAFT_ENTRY_COMMAND && entry_describe (entry->payload, self->scratch, &header) &&
+            header.time_ms != 0)
+            return header.time_ms;
+    }
+    return services_log_time (&self->state);
+}
+
 bool shard_restore_resets (const struct shard *self, uint64_t index, uint64_t term)
 {
     return raft_restore_resets (self->raft, index, term);

@@ -12,6 +12,14 @@ void shard_members_want (struct shard *self, const struct raft_configuration *me
     maitre_assert ((self->target.count == 0) == (members == NULL));
 }
 
+void shard_members_force (struct shard *self, uint64_t term, uint32_t node)
+{
+    const struct raft_configuration alone = {1, {{.replica = self->replica, .node = node, .roles = RAFT_VOTER}}};
+    enum status status =
+        shard_raft_step (self, &(struct raft_event){.type = RAFT_FORCE, .term = term, .configuration = &alone});
+    maitre_assert (status == STATUS_OK);
+}
+
 static struct placement_peer look_at (const struct shard *self, const struct raft_member *member)
 {
     struct raft_peer_status peer;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/identity/endpoint.h"
+#include "node/members/recovery.h"
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 500
@@ -155,15 +156,12 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     struct node_condition condition = {.lagging_node = lagging_node (upkeep)};
-    condition.faults |= core->disk_full ? HEALTH_FAULT_DISK_FULL : 0;
     condition.faults |= core->disk_low ? HEALTH_FAULT_DISK_LOW : 0;
     condition.faults |= core->counters.damages > 0 ? HEALTH_FAULT_DISK_CORRUPT : 0;
     condition.faults |= core->memory_full ? HEALTH_FAULT_MEMORY_FULL : 0;
     condition.faults |= core->suspects > 0 || upkeep->quarantined > 0 ? HEALTH_FAULT_RECOVERING : 0;
     condition.faults |= upkeep->self_check.has_restarted ? HEALTH_FAULT_ROWS_CORRUPT : 0;
-    bool pending = core->at_writer != NULL && core->now_us > core->sealed_us;
-    health_rate_disk (core->recent_syncs_us, core->now_ms - core->synced_ms,
-        pending ? (core->now_us - core->sealed_us) / 1000 : 0, &condition);
+    leadership_watch_fill (core, &condition);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct shard_status status;
         if (core->replicas[shard] == NULL)
@@ -188,6 +186,9 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);
     }
+    condition.has_settled_shards =
+        core->rules >= RULES_6 && memchr (core->closed, true, core->config.shards + 1) != NULL;
+    condition.settled_shards = condition.has_settled_shards ? recovery_settled_shards (core) : 0;
     compare_fill_condition (core, &condition);
     return condition;
 }
@@ -215,8 +216,12 @@ static void collect_node (const struct upkeep *upkeep, const struct cluster_memb
     node->awaited = moves_awaits (upkeep->membership, listed->node);
     snprintf (node->machine, sizeof node->machine, "%.96s",
         endpoint_take (listed->client_endpoint, &endpoint) ? endpoint.host : listed->client_endpoint);
+    node->leaving = placement_member_state (&upkeep->membership->placement.record, listed->node) == STANDING_LEAVING;
     if (member == NULL)
         return;
+    node->unconfirmed =
+        listed->node != upkeep->core->config.node &&
+        (!upkeep->core->map.link_up[listed->node] || (upkeep->core->rules >= RULES_3 && !member->has_condition));
     node->has_clock = member == self || member->heard_ms != 0;
     node->clock_ahead_ms = member->wall_offset_ms - self->wall_offset_ms;
     if (listed->node == upkeep->core->config.node)
@@ -231,12 +236,15 @@ static void collect (const struct upkeep *upkeep, struct health_facts *facts)
 {
     const struct core *core = upkeep->core;
     const struct health_watch *watch = &upkeep->health;
-    facts->nodes_count = facts->leaderless = 0;
+    facts->nodes_count = facts->leaderless = facts->closed = 0;
     for (uint32_t i = 0; i < core->config.nodes.node_count; i++)
         if (!core->config.nodes.nodes[i].left)
             collect_node (upkeep, &core->config.nodes.nodes[i], &facts->nodes[facts->nodes_count++]);
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         facts->leaderless += replica_leader (core, shard) == 0;
+        facts->closed += core->closed[shard];
+    }
+    facts->may_recover = core->rules >= RULES_6 && replica_leader (core, 0) != 0;
     facts->has_activity = watch->activity_ms != 0 && core->now_ms < watch->activity_ms + ACTIVITY_VALID_MS;
     facts->activity = watch->activity;
     facts->worker_missed_ms =
@@ -303,13 +311,11 @@ void health_watch_tick (struct upkeep *upkeep)
     check_alarms (upkeep);
     if (core->rules >= RULES_5)
         check_links (upkeep);
-    if (core->rules >= RULES_3) {
-        struct node_condition condition = own_condition (upkeep);
-        gossip_set_condition (upkeep->membership->gossip, &condition);
-    }
+    watch->condition = own_condition (upkeep);
     collect (upkeep, &watch->facts);
     health_handicaps (&watch->facts, handicaps);
     watch->spare_nodes = survives_count (upkeep->membership, handicaps);
+    survives_stop (upkeep->membership, handicaps, upkeep->membership->stop_obstacles);
     watch->facts.writes_wait = watch->spare_nodes < 0;
     health_diagnose (&watch->facts, &watch->report);
     log_changes (watch);
@@ -347,6 +353,24 @@ static struct cluster_problem problem_row (
     };
 }
 
+static void fill_may_stop (struct upkeep *upkeep, const struct health_handicap *handicaps, struct status_reply *reply)
+{
+    struct stop_obstacle obstacles[CLUSTER_NODES_MAX + 1];
+    survives_stop (upkeep->membership, handicaps, obstacles);
+    for (struct cluster_node *row = reply->nodes; row < reply->nodes + reply->nodes_count; row++) {
+        const struct stop_obstacle *obstacle = &obstacles[row->node];
+        char text[SURVIVES_BYTES] = "without an outage, because a shard has too few replicas";
+        if (obstacle->node != 0)
+            snprintf (text, sizeof text, "until node %u %s", obstacle->node, obstacle->until);
+        row->has_may_stop = true;
+        row->has_stop_waits_for = obstacle->node != 0;
+        row->stop_waits_for = obstacle->node;
+        row->has_stop_obstacle = obstacle->node != 0 || obstacle->lacks_replicas;
+        row->stop_obstacle = keep_text (upkeep->core, text);
+        row->may_stop = !row->has_stop_obstacle;
+    }
+}
+
 void health_watch_fill_status (
     struct upkeep *upkeep, const struct status_request *request, bool for_operator, struct status_reply *reply)
 {
@@ -365,6 +389,7 @@ void health_watch_fill_status (
     facts->writes_wait = survives_count (upkeep->membership, handicaps) < 0;
     health_diagnose (facts, report);
     survives_write (upkeep->membership, handicaps, survives);
+    fill_may_stop (upkeep, handicaps, reply);
 
     struct cluster_problem *rows = allocate (core, report->count * sizeof *rows);
     for (uint32_t i = 0; i < report->count; i++)

@@ -26,6 +26,7 @@ struct health_watch {
     struct health_facts facts;
     struct health_report report;
     int spare_nodes;
+    struct node_condition condition; /* of this node, as it reports it */
 
     uint64_t lagging_from_ms[HEALTH_NODES_MAX + 1]; /* by node: when its lag counts; 0: it keeps up */
     struct health_episode episodes[HEALTH_KINDS][HEALTH_NODES_MAX + 1]; /* by node; 0: the whole cluster */

@@ -65,7 +65,7 @@ bool purge_next_job (struct upkeep *upkeep)
     }
     purge->step = PURGE_IDLE;
     bytes_put_u64 (begun, purge->begun_wall_ms);
-    if (store_file_put (core->store, PURGED_FILE, bytes_of (begun, sizeof begun)) == STATUS_OK)
+    if (core_file_note (core, PURGED_FILE, bytes_of (begun, sizeof begun)) == STATUS_OK)
         event_log (EVENT_LOG_INFO, "erased data is purged from the files");
     else
         event_log (EVENT_LOG_WARN, "the time of the purge could not be stored, so it is repeated; check the disk");

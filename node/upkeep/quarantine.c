@@ -16,7 +16,6 @@
 #include "node/upkeep/upkeep.h"
 
 #define HAND_OVER_MS 3000
-#define HAND_OVER_AGAIN_MS 10
 
 void quarantine_replica (struct upkeep *upkeep, struct replica *replica)
 {
@@ -25,7 +24,8 @@ void quarantine_replica (struct upkeep *upkeep, struct replica *replica)
     replica->damaged_ms = upkeep->core->now_ms;
     upkeep->quarantined++;
     flush_forget (upkeep, replica); /* its table may lack what it could not read */
-    shard_balance_set (replica->core, false);
+    shard_withdraw (replica->core);
+    replica_wake (upkeep->core, replica);
 }
 
 void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const char *why)
@@ -52,29 +52,9 @@ void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const cha
 }
 
 /* The leaderships of damaged replicas; all of them before the exchange, for that stops the reactor for a while. */
-static bool hand_over (struct upkeep *upkeep, struct replica *replica)
+static bool awaits_handover (const struct core *core, bool leads, uint64_t since_ms)
 {
-    struct core *core = upkeep->core;
-    bool leads = !replica->dead && replica->leader_node == core->config.node;
-    if (!leads || core_alone (core) || core->now_ms >= replica->damaged_ms + HAND_OVER_MS)
-        return false;
-    if (core->now_ms >= upkeep->handed_ms + HAND_OVER_AGAIN_MS) {
-        struct shard_event event = {.type = SHARD_EVENT_TRANSFER, .transfer_node = 0};
-        replica_step (core, replica, &event);
-    }
-    return true;
-}
-
-static bool hand_over_all (struct upkeep *upkeep)
-{
-    struct core *core = upkeep->core;
-    if (replica_leads (core) == 0 || core_alone (core) || core->now_ms >= upkeep->mend_copied_ms + HAND_OVER_MS)
-        return false;
-    if (core->now_ms >= upkeep->handed_ms + HAND_OVER_AGAIN_MS) {
-        upkeep->handed_ms = core->now_ms;
-        replica_hand_over (core);
-    }
-    return true;
+    return leads && !core_alone (core) && core->now_ms < since_ms + HAND_OVER_MS;
 }
 
 void quarantine_take_out (struct calls *calls, struct replica *replica)
@@ -104,7 +84,6 @@ static void start_over (struct upkeep *upkeep, struct replica *replica)
     event_log (EVENT_LOG_WARN, "replica is empty and waits for its leader", event_log_u64 ("shard", replica->shard),
         event_log_u64 ("after_ms", core->now_ms - replica->damaged_ms));
     replica->deadline_ms = core->now_ms;
-    shard_balance_set (replica->core, core_may_lead (core));
     for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
         struct shard_event event = {.type = SHARD_EVENT_LINK, .link = {.node = node, .up = false}};
         if (node != core->config.node && !transport_link_up (core->transport, node))
@@ -133,7 +112,7 @@ void mend_copied (struct upkeep *upkeep, struct store_mend *mend)
     upkeep->mend = mend;
     upkeep->mending = MEND_COPIED;
     upkeep->mend_copied_ms = core->now_ms;
-    replica_balance (core, false);
+    leadership_watch_own (upkeep);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
         if (replica == NULL || !store_mend_damaged (mend, shard, replica->id))
@@ -161,7 +140,6 @@ static void exchange (struct upkeep *upkeep)
     upkeep->mending = MEND_NONE;
     upkeep->scrub_asked = false;
     mend_was_done (core);
-    replica_balance (core, core_may_lead (core));
     event_log (EVENT_LOG_INFO, "the state database is new", event_log_u64 ("exchange_us", clock_us () - begun_us));
     flush_once_more (upkeep);
 }
@@ -178,12 +156,13 @@ void quarantine_step (struct upkeep *upkeep)
         struct replica *replica = core->replicas[shard];
         if (replica == NULL || !replica->damaged)
             continue;
-        if (hand_over (upkeep, replica))
+        if (awaits_handover (core, !replica->dead && replica->leader_node == core->config.node, replica->damaged_ms))
             waiting = true;
         else
             quarantine_take_out (upkeep->calls, replica);
     }
-    if (upkeep->mending == MEND_COPIED && !hand_over_all (upkeep) && !waiting)
+    if (upkeep->mending == MEND_COPIED && !awaits_handover (core, replica_leads (core) > 0, upkeep->mend_copied_ms) &&
+        !waiting)
         exchange (upkeep);
     for (uint32_t shard = 0; upkeep->mending == MEND_NONE && shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];

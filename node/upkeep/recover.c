@@ -359,6 +359,7 @@ static bool open_core (
         .services = {.shard = row->shard,
             .shard_count = core->config.shards,
             .rules_known = core->config.newest_version,
+            .recovery = &core->recovery,
             .records_max = 1000000,
             .record_ttl_ms = 86400000,
             .message_ttl_ms = core->config.limits.message_days * UINT64_C (86400000),
@@ -385,7 +386,7 @@ static bool open_core (
         .snapshot_ops = &snapshot_ops,
         .snapshot_context = upkeep,
         .shares = true,
-        .balance = true,
+        .view = &core->leadership,
         .founding_rules = core->founding ? core->config.newest_version : 0,
         .probe = core->config.faults ? service_failures_probe : NULL,
     };

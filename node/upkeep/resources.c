@@ -1,11 +1,10 @@
-/* Disk and memory that run short: writes wait outside, and leaderships go to nodes that are better off. */
+/* Disk and memory that run short, so that writes have to wait outside. */
 #include "node/upkeep/upkeep.h"
 #include "schemas/runtime/planted.h"
 
 #define DISK_CHECK_MS 1000
 #define GIB (UINT64_C (1024) * 1024 * 1024)
-#define SLOW_DISK_MS 500                                /* a batch that takes longer makes the disk slow ... */
-#define SLOW_DISK_AGAIN_MS 100                          /* ... and one that takes less makes it well again */
+#define FLOOR_SHARE 64 /* of the free-space limit, which for this counts as 2 GiB at most */
 #define LOG_MEMORY_BYTES (UINT64_C (512) * 1024 * 1024) /* or ... */
 #define LOG_MEMORY_FACTOR 8                             /* ... times flush_bytes, if that is less */
 #define BACKLOG_SHARE 2                                 /* of that limit, and in addition to it */
@@ -23,6 +22,7 @@ void disk_watch (struct core *core)
         least = total_bytes / 20 < 2 * GIB ? total_bytes / 20 : 2 * GIB;
     core->room_bytes = free_bytes > least ? free_bytes - least : 0;
     core->disk_low = free_bytes / 3 < least;
+    core->disk_exhausted = free_bytes < (least < 2 * GIB ? least : 2 * GIB) / FLOOR_SHARE;
     bool full = core->disk_full ? free_bytes < 2 * least : free_bytes < least;
     if (full != core->disk_full) {
         event_log (full ? EVENT_LOG_ERROR : EVENT_LOG_INFO,
@@ -30,26 +30,7 @@ void disk_watch (struct core *core)
                  : "there is room on the disk again",
             event_log_u64 ("free_bytes", free_bytes), event_log_u64 ("least_bytes", least));
         core->disk_full = full;
-        replica_balance (core, core_may_lead (core));
     }
-    if (full)
-        replica_hand_over (core);
-}
-
-/* A leader whose disk stalls holds up everybody's calls; as a follower it holds up nobody. */
-void slow_disk_watch (struct core *core)
-{
-    uint64_t waiting_ms = core->at_writer == NULL ? 0 : (core->now_us - core->sealed_us) / 1000;
-    bool slow =
-        core->disk_slow ? waiting_ms > 0 || core->sync_us > SLOW_DISK_AGAIN_MS * 1000 : waiting_ms > SLOW_DISK_MS;
-    if (slow != core->disk_slow) {
-        event_log (EVENT_LOG_WARN, slow ? "the disk is slow: leaderships are handed over" : "the disk is quick again",
-            event_log_u64 ("waiting_ms", waiting_ms), event_log_u64 ("sync_us", core->sync_us));
-        core->disk_slow = slow;
-        replica_balance (core, core_may_lead (core));
-    }
-    if (slow && !core_alone (core))
-        replica_hand_over (core);
 }
 
 /* A leader keeps entries for a follower that is receiving a snapshot, but that follower must not stop its writes.

@@ -57,7 +57,6 @@ static bool drop_all (struct upkeep *upkeep, struct store_turn *turn, struct sto
 static void greet (struct core *core, struct replica *replica)
 {
     replica->deadline_ms = core->now_ms;
-    shard_balance_set (replica->core, core_may_lead (core));
     for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
         struct shard_event event = {.type = SHARD_EVENT_LINK, .link = {.node = node, .up = false}};
         if (node != core->config.node && !transport_link_up (core->transport, node))

@@ -142,7 +142,7 @@ struct upkeep {
     uint32_t quarantined;                                  /* replicas that are damaged */
     enum { MEND_NONE, MEND_COPYING, MEND_COPIED } mending; /* of the state database: no write-back, import, export */
     struct store_mend *mend;                               /* COPIED */
-    uint64_t mend_copied_ms, handed_ms;
+    uint64_t mend_copied_ms;
 };
 
 /* backup_images.c */
@@ -220,9 +220,14 @@ bool replica_open (struct upkeep *upkeep, uint32_t shard, uint64_t id, struct no
 /* settle.c */
 void settle_step (struct upkeep *upkeep); /* once a turn, after the writer */
 
+/* leadership_watch.c */
+void leadership_watch_tick (struct upkeep *upkeep); /* before each pulse */
+void leadership_watch_own (struct upkeep *upkeep);  /* this node has a new reason not to lead */
+/* Updates those parts of this node's condition that change quickly and cost little. */
+void leadership_watch_fill (const struct core *core, struct node_condition *condition);
+
 /* resources.c */
 void disk_watch (struct core *core);
-void slow_disk_watch (struct core *core);
 void memory_watch (struct upkeep *upkeep);
 
 /* scrub.c */

@@ -25,15 +25,16 @@
 struct account {
     struct account *next;
     char name[ACCOUNT_SIZE];
-    uint64_t mark_ms;
+    uint64_t mark_ms, rewound_ms;
     bool marked; /* the cluster has its mark, and mark_ms was read from it */
     bool reading, failed, removed;
-    unsigned failures;    /* in a row */
-    bool alarmed;         /* a dead task reports them */
-    uint64_t read_ms;     /* by now_ms (); 0: never */
-    json_t *waiting;      /* payment id: since when, by wall_ms () */
-    uint64_t youngest_ms; /* the latest of these; 0: none */
-    json_t *handled;      /* event id: its time in seconds. Only the thread that reads the list uses it */
+    unsigned failures;         /* in a row */
+    bool alarmed;              /* a dead task reports them */
+    uint64_t read_ms;          /* by now_ms (); 0: never */
+    json_t *waiting;           /* payment id: since when, by wall_ms () */
+    uint64_t youngest_ms;      /* the latest of these; 0: none */
+    json_t *handled;           /* event id: its time in seconds. Only the thread that reads the list uses it */
+    uint64_t handled_since_ms; /* the rewind after which these were handled; the same thread's */
 };
 
 /* Accounts are only added, so a pointer to one stays valid without the lock. */
@@ -89,13 +90,16 @@ void payments_close (struct worker *worker)
 
 /* ---- marks */
 
-static bool take_mark (struct run *run, const char *name, uint64_t mark_ms, bool stored)
+static bool take_mark (struct run *run, const struct maitred_card_mark *mark, bool stored)
 {
     struct payment_events *events = run->worker->payment_events;
     pthread_mutex_lock (&events->lock);
-    struct account *account = find_account (events, name);
-    if (account != NULL) {
-        account->mark_ms = mark_ms > account->mark_ms ? mark_ms : account->mark_ms;
+    struct account *account = find_account (events, mark->account);
+    if (account != NULL && mark->rewound_ms >= account->rewound_ms) {
+        if (mark->rewound_ms > account->rewound_ms)
+            account->mark_ms = account->read_ms = 0;
+        account->rewound_ms = mark->rewound_ms;
+        account->mark_ms = mark->read_ms > account->mark_ms ? mark->read_ms : account->mark_ms;
         account->marked = account->marked || stored;
         account->removed = false;
     }
@@ -111,16 +115,19 @@ static bool awaits_upgrade (struct run *run)
     return strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0;
 }
 
-static bool save_mark (struct run *run, const char *name, uint64_t mark_ms, enum maitred_mark_action action)
+static bool save_mark (
+    struct run *run, const char *name, uint64_t mark_ms, uint64_t rewound_ms, enum maitred_mark_action action)
 {
-    struct maitred_pay_save_mark_request request = {.account = name, .read_ms = mark_ms, .action = action};
+    struct maitred_pay_save_mark_request request = {
+        .account = name, .read_ms = mark_ms, .action = action, .rewound_ms = rewound_ms};
     struct maitred_card_mark *mark = NULL;
     bool stored = maitred_pay_save_mark (run->client, &request, NULL, &mark) == MAITRE_OK;
     if (!stored && !awaits_upgrade (run)) {
         (void) payment_retry (run);
         return false;
     }
-    bool taken = take_mark (run, name, stored ? mark->read_ms : mark_ms, stored);
+    bool taken =
+        take_mark (run, stored ? mark : &(struct maitred_card_mark){.account = name, .read_ms = mark_ms}, stored);
     free (mark);
     return taken;
 }
@@ -134,7 +141,8 @@ bool payment_events_follow (struct run *run, const char *account)
     bool marked = known != NULL && known->marked;
     pthread_mutex_unlock (&events->lock);
     /* The key's own account may have payments of an earlier release, so all its events count. */
-    return marked || save_mark (run, name, account != NULL ? wall_ms () - NEW_ACCOUNT_MS : 0, MAITRED_MARK_ACTION_ADD);
+    return marked ||
+           save_mark (run, name, account != NULL ? wall_ms () - NEW_ACCOUNT_MS : 0, 0, MAITRED_MARK_ACTION_ADD);
 }
 
 static enum task_end load_marks (struct run *run)
@@ -147,7 +155,7 @@ static enum task_end load_marks (struct run *run)
             return awaits_upgrade (run) ? TASK_DONE : payment_retry (run);
         bool taken = true;
         for (size_t i = 0; i < reply->marks_count && taken; i++) {
-            taken = take_mark (run, reply->marks[i].account, reply->marks[i].read_ms, true);
+            taken = take_mark (run, &reply->marks[i], true);
             snprintf (after, sizeof after, "%s", reply->marks[i].account);
         }
         more = reply->more;
@@ -278,7 +286,7 @@ static enum task_end give_up (struct run *run, struct account *account, uint64_t
 {
     struct payment_events *events = run->worker->payment_events;
     if (strcmp (account->name, OWN) != 0 && mark_ms + UNUSED_MS < wall_ms () &&
-        save_mark (run, account->name, 0, MAITRED_MARK_ACTION_REMOVE)) {
+        save_mark (run, account->name, 0, 0, MAITRED_MARK_ACTION_REMOVE)) {
         pthread_mutex_lock (&events->lock);
         account->marked = false;
         account->removed = true;
@@ -297,11 +305,13 @@ static enum task_end read_events (struct run *run, const char *name)
     pthread_mutex_lock (&events->lock);
     reading.account = find_account (events, name);
     uint64_t mark_s = reading.account != NULL ? reading.account->mark_ms / 1000 : 0;
+    uint64_t rewound_ms = reading.account != NULL ? reading.account->rewound_ms : 0;
     pthread_mutex_unlock (&events->lock);
     if (reading.account == NULL)
         return TASK_AGAIN;
     uint64_t from_s = mark_s > OVERLAP_S ? mark_s - OVERLAP_S : 0;
-    (void) prune (reading.account->handled, from_s);
+    (void) prune (reading.account->handled, rewound_ms == reading.account->handled_since_ms ? from_s : UINT64_MAX);
+    reading.account->handled_since_ms = rewound_ms;
     fill_filter (&filter, from_s);
     reading.visited = json_object ();
     enum stripe_result result = stripe_list (&reading.stripe, "events", &filter, visit_event, &reading);
@@ -314,8 +324,8 @@ static enum task_end read_events (struct run *run, const char *name)
     }
     if (result != STRIPE_OK || reading.incomplete)
         return TASK_AGAIN;
-    bool saved =
-        reading.newest_s <= mark_s || save_mark (run, name, reading.newest_s * 1000, MAITRED_MARK_ACTION_ADVANCE);
+    bool saved = reading.newest_s <= mark_s ||
+                 save_mark (run, name, reading.newest_s * 1000, rewound_ms, MAITRED_MARK_ACTION_ADVANCE);
     return saved ? TASK_DONE : TASK_AGAIN;
 }
 

@@ -329,6 +329,13 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         shard->lost = shard->catching_up = true;
         return;
     }
+    if (strcmp (reply->reason, MAITRED_REASON_CURSOR_AHEAD) == 0) {
+        worker_say ("shard %u was recovered; going on from what it has saved", shard->number);
+        shard_drop (shard);
+        shard->call_ms = now_ms () + 5 * AGAIN_MS;
+        payments_missed (shard->worker);
+        return;
+    }
     if (reply->status == MAITRE_INVALID_ARGUMENT &&
         shard->cursor_len > 0) { /* a restore by an earlier release has left the old cluster's */
         worker_say ("shard %u: %s; going on from now", shard->number, reply->message);

@@ -177,7 +177,7 @@ void shard_world_start (struct shard_world *w, uint32_t number)
         .shares = w->options.shared_rows != 0,
         .read_queue = number == 1 ? w->options.read_queue : NULL,
         .write_queue = number == 1 ? w->options.write_queue : NULL,
-        .balance = w->options.balance,
+        .view = w->options.balance ? &w->view : NULL,
         .founding_rules = node->life == 1 ? w->options.founding_rules : 0,
         .probe = probe,
         .probe_context = node};

@@ -92,7 +92,8 @@ struct shard_world_options {
 
 struct shard_world {
     struct shard_world_options options;
-    struct world ids; /* makes ids and requests; its own state is not used */
+    struct leadership_view view; /* of all nodes, with options.balance */
+    struct world ids;            /* makes ids and requests; its own state is not used */
     struct raft_configuration members;
     struct shard_world_node nodes[SHARD_WORLD_NODES_MAX + 1]; /* by number */
     struct arena scratch, arena;

@@ -276,20 +276,48 @@ static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state
             .has_refilled_shard = true,
             .has_disputed_shard = true,
             .refilled_shard = 4096,
+            .broken_links = 254,
+            .unreachable_node = i == 0 ? 2 : 1,
             .kept_folder = 65535};
     }
-    facts.leaderless = 4097;
+    facts.leaderless = facts.closed = 4097;
     facts.has_caller_clock = true;
     facts.worker_missed_ms = HOUR_MS;
     facts.activity =
         (struct activity_reply){.has_worker_absent_ms = true, .has_backup_age_ms = true, .backup_age_ms = UINT64_MAX};
     assert_whole_sentences ();
-    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 8);
+    assert_int_equal (report.count, 11 * HEALTH_NODES_MAX - 1 + 9);
     for (uint32_t i = 0; i < HEALTH_NODES_MAX; i++) {
         facts.nodes[i].presence = (enum health_presence) (i % 5);
         facts.nodes[i].condition = (struct node_condition){.faults = HEALTH_FAULT_DISK_LOW, .lagging_node = 1};
     }
     assert_whole_sentences ();
+}
+
+static void test_health__a_broken_link_is_one_error_that_ends_with_either_node (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[0].condition = (struct node_condition){.broken_links = 1, .unreachable_node = 2};
+    facts.nodes[1].condition = (struct node_condition){.broken_links = 1, .unreachable_node = 1};
+    assert_string_equal (diagnosis (), "error link_broken 1");
+    assert_int_equal (handicaps[1].ends_with, 2);
+    facts.nodes[1].presence = HEALTH_UNREACHABLE;
+    facts.nodes[1].leaving = true;
+    assert_string_equal (diagnosis (), "error node_down 2");
+    assert_non_null (strstr (text.advice, "being removed"));
+}
+
+static void test_health__a_node_that_is_switched_down_counts_while_two_others_answer (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[0].condition.faults = HEALTH_FAULT_SWITCHED_DOWN;
+    assert_string_equal (diagnosis (), "warning node_switched_down 1");
+    assert_null (handicaps[1].until);
+    facts.nodes[1].condition.faults = HEALTH_FAULT_SWITCHED_DOWN;
+    (void) diagnosis ();
+    assert_string_equal (handicaps[1].until, "answers clients again");
 }
 
 int main (void)
@@ -309,6 +337,8 @@ int main (void)
         cmocka_unit_test (test_health__a_replica_that_differs_is_an_error_until_it_is_refilled),
         cmocka_unit_test (test_health__replicas_without_a_majority_are_one_error_of_no_node),
         cmocka_unit_test (test_health__the_worst_cluster_fits_and_no_text_is_cut),
+        cmocka_unit_test (test_health__a_broken_link_is_one_error_that_ends_with_either_node),
+        cmocka_unit_test (test_health__a_node_that_is_switched_down_counts_while_two_others_answer),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -382,6 +382,24 @@ static void test_raft_configuration__promotes_no_suspect (void **state)
     rig_close (&rig);
 }
 
+static void test_raft_configuration__is_forced_once_and_keeps_the_log (void **state)
+{
+    (void) state;
+    struct rig rig;
+    const struct raft_configuration alone = rig_voters (1);
+    rig_open_log (&rig, 3, 2, (uint64_t[]){1, 2}, 2);
+    for (int i = 0; i < 2; i++)
+        assert_int_equal (
+            rig_step (&rig, (struct raft_event){.type = RAFT_FORCE, .term = 50, .configuration = &alone}), STATUS_OK);
+    assert_int_equal (rig_status (&rig).last_index, 3);
+    rig_turn (&rig);
+    rig_sync (&rig);
+    rig_sync (&rig);
+    assert_int_equal (rig_status (&rig).role, RAFT_LEADER);
+    assert_int_equal (rig_status (&rig).commit, 4);
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -402,6 +420,7 @@ int main (void)
         cmocka_unit_test (test_raft_configuration__valid_ones_alone_are_valid),
         cmocka_unit_test (test_raft_configuration__promotes_no_suspect),
         cmocka_unit_test (test_raft_configuration__knows_who_votes_alone),
+        cmocka_unit_test (test_raft_configuration__is_forced_once_and_keeps_the_log),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -275,6 +275,28 @@ static void test_raft_read__two_logs_without_later_entries_show_that_a_follower_
     rig_close (&rig);
 }
 
+static void test_raft_read__does_not_ask_who_acknowledges_no_entry (void **state)
+{
+    (void) state;
+    struct rig rig;
+    rig_open (&rig, 3);
+    rig_lead (&rig);
+    rig_propose (&rig, "x");
+    rig_turn (&rig);
+    rig_sync (&rig);
+    rig_ack (&rig, 3, 2);
+    rig.now_ms += 600;
+    answer_round (&rig, 2, 0);
+    answer_round (&rig, 3, 0);
+    rig_turn (&rig);
+    rig_reset (&rig);
+    ask (&rig, 41);
+    rig_turn (&rig);
+    assert_non_null (rig_now (&rig, RAFT_HEARTBEAT, 3));
+    assert_null (rig_now (&rig, RAFT_HEARTBEAT, 2));
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -290,6 +312,7 @@ int main (void)
         cmocka_unit_test (test_raft_read__alone_answers_at_once),
         cmocka_unit_test (test_raft_read__learners_do_not_confirm),
         cmocka_unit_test (test_raft_read__queue_is_bounded),
+        cmocka_unit_test (test_raft_read__does_not_ask_who_acknowledges_no_entry),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

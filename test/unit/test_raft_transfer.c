@@ -264,6 +264,22 @@ static void test_raft_transfer__a_lost_target_is_given_up_at_once (void **state)
     rig_close (&rig);
 }
 
+static void test_raft_transfer__waits_longer_for_slow_disks (void **state)
+{
+    (void) state;
+    struct rig rig;
+    rig_open (&rig, 3);
+    rig_lead (&rig);
+    raft_sync_time_set (rig.raft, 900);
+    transfer (&rig, 3);
+    rig_turn (&rig);
+    rig_tick (&rig, 3000);
+    assert_true (rig_status (&rig).role == RAFT_LEADER && rig_status (&rig).transferring);
+    rig_tick (&rig, 3000);
+    assert_false (rig_status (&rig).transferring);
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -279,6 +295,7 @@ int main (void)
         cmocka_unit_test (test_raft_transfer__an_offer_to_an_earlier_life_elects_nobody),
         cmocka_unit_test (test_raft_transfer__overrides_stickiness),
         cmocka_unit_test (test_raft_transfer__a_lost_target_is_given_up_at_once),
+        cmocka_unit_test (test_raft_transfer__waits_longer_for_slow_disks),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

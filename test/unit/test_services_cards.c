@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "schemas/generated/events.h"
+#include "schemas/generated/placement.h"
 #include "test/support/books_rig.h"
 
 static struct payment get (const struct id *id)
@@ -439,6 +440,46 @@ static void test_cards__a_mark_only_advances_and_marks_are_listed_in_pages (void
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_cards__##name, books_setup, teardown)
 
+static void test_cards__a_recovery_moves_the_marks_back_until_the_events_are_read_again (void **state)
+{
+    (void) state;
+    w->config.shard = 0;
+    assert_int_equal (save_mark ("own", 900, MARK_ACTION_ADD), 900);
+    struct placed_member members[4];
+    const struct bytes address = BYTES_LITERAL ("tcp://192.0.2.1:1");
+    for (uint64_t i = 0; i < 4; i++)
+        members[i] = (struct placed_member){.node = i + 1,
+            .state = STANDING_MEMBER,
+            .client_endpoint = address,
+            .peer_endpoint = address,
+            .gossip_endpoint = address};
+    const struct note_recovery_request recovery = {.epoch = 1,
+        .lost = (uint64_t[]){3, 4},
+        .lost_count = 2,
+        .shards = &(struct recovered_shard){.shard = 1, .node = 1, .replica = 4, .last_write_ms = 500},
+        .shards_count = 1,
+        .term = 9,
+        .has_first = true,
+        .first = {.members = members, .members_count = 4, .replication = 3, .nodes = BYTES_LITERAL ("\1\2\3\1\3\4")}};
+    w->config.shard_count = 1;
+    assert_int_equal (world_call (w, METHOD_NUMBER_CLUSTER_NOTE_RECOVERY,
+                          &(struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN}, &recovery),
+        STATUS_OK);
+    struct pay_list_marks_reply reply;
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_PAY_LIST_MARKS, &admin, &(struct pay_list_marks_request){0}), STATUS_OK);
+    world_reply (w, &pay_list_marks_reply_type, &reply);
+    assert_int_equal (reply.marks->read_ms, 500);
+    const struct pay_save_mark_request again = {.account = BYTES_LITERAL ("own"),
+        .read_ms = 950,
+        .action = MARK_ACTION_ADVANCE,
+        .has_rewound_ms = true,
+        .rewound_ms = reply.marks->rewound_ms};
+    assert_int_equal (save_mark ("own", 990, MARK_ACTION_ADVANCE), 500);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_SAVE_MARK, &admin, &again), STATUS_OK);
+    assert_int_equal (save_mark ("own", 0, MARK_ACTION_ADD), 950);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -459,6 +500,7 @@ int main (void)
         TEST (a_failed_refund_and_a_dispute_each_alert_once),
         TEST (the_receipt_of_a_stay_has_its_departure),
         TEST (a_mark_only_advances_and_marks_are_listed_in_pages),
+        TEST (a_recovery_moves_the_marks_back_until_the_events_are_read_again),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -287,6 +287,35 @@ static void test_wedding__each_business_keeps_the_guest_for_its_own_period (void
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_wedding__##name, setup_wedding, teardown)
 
+static void report_done (const struct id *payment, uint64_t step)
+{
+    assert_ok (world_call (w, METHOD_NUMBER_PAY_REPORT, &admin,
+        &(struct pay_report_request){.payment = *payment, .step = step, .result = PAY_RESULT_DONE}));
+}
+
+static void test_wedding__a_deletion_finishes_although_a_cancellation_begins_a_refund (void **state)
+{
+    (void) state;
+    struct id id = book_wedding (), payment = world_id (w);
+    assert_ok (world_call (w, METHOD_NUMBER_PAY_CREATE, &drummer,
+        &(struct pay_create_request){
+            .payment = payment, .about = id, .way = PAY_WAY_DESK, .has_provider = true, .provider = quartet}));
+    report_done (&payment, 1);
+    report_done (&payment, 2);
+    pass_days (TUESDAY + 5);
+    struct delete_provider_reply deletion = {0};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_SUSPEND, &admin, &(struct suspend_request){.provider = quartet}));
+    for (int i = 0; i < 100 && deletion.stage != DELETION_STAGE_DONE; i++) {
+        assert_ok (
+            world_call (w, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, &admin, &(struct delete_provider_request){quartet}));
+        world_reply (w, &delete_provider_reply_type, &deletion);
+        if (deletion.stage == DELETION_STAGE_MARKING && world_reservation (w, &id).state == RESERVE_STATE_CONFIRMED)
+            assert_ok (world_call (
+                w, METHOD_NUMBER_RESERVE_CANCEL, &admin, &(struct reserve_cancel_request){.reservation = id}));
+    }
+    assert_int_equal (deletion.stage, DELETION_STAGE_DONE);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -298,6 +327,7 @@ int main (void)
         TEST (an_approved_date_is_no_further_day_and_ends_with_a_withdrawal),
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
+        TEST (a_deletion_finishes_although_a_cancellation_begins_a_refund),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

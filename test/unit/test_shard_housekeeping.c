@@ -291,8 +291,7 @@ static void crash_until_led_by (uint32_t wanted)
 
 static void set_balance (bool balance)
 {
-    for (uint32_t node = 1; node <= 3; node++)
-        shard_balance_set (w->nodes[node].shard, balance);
+    w->view.nodes[1].obstacle = balance ? LEADERSHIP_NO_OBSTACLE : LEADERSHIP_WITHDRAWN; /* it has rank 0 */
 }
 
 static void test_shard_housekeeping__leadership_goes_to_rank_0 (void **state)

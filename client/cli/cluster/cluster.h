@@ -18,6 +18,8 @@ int cli_node_invite (struct cli *cli);
 int cli_node_remove (struct cli *cli);
 int cli_node_keep (struct cli *cli);
 int cli_node_forbid (struct cli *cli);
+int cli_cluster_recover (struct cli *cli);
+int cli_node_may_stop (struct cli *cli);
 int cli_node_rekey (struct cli *cli);
 int cli_node_replace (struct cli *cli);
 int cli_node_verify (struct cli *cli);

@@ -30,6 +30,8 @@ static void simplify (json_t *row)
         json_object_set_new (row, "leader", json_string ("none"));
     if (endpoint != NULL && strncmp (endpoint, "tcp://", strlen ("tcp://")) == 0)
         json_object_set_new (row, "client_endpoint", json_string (endpoint + strlen ("tcp://")));
+    if (json_is_true (json_object_get (row, "down")))
+        json_object_set_new (row, "state", json_string ("down"));
     if (json_is_true (json_object_get (row, "forbidden")))
         json_object_set_new (row, "state", json_string ("forbidden"));
 }

@@ -247,7 +247,7 @@ int cli_node_forbid (struct cli *cli)
 static const char rekey_help[] = "maitre node rekey NODE [--wait SECONDS] [--no-wait] [options]\n\n"
                                  "The node generates a new key pair and restarts gracefully with it. Its old\n"
                                  "key is then refused. Running clients are notified of the new key. Requires\n"
-                                 "the admin role.\n\n"
+                                 "the admin role. The restart waits until the node may stop.\n\n"
                                  "  --wait SECONDS  how long to wait for completion (default: 60); the\n"
                                  "                  operation continues afterwards\n"
                                  "  --no-wait       start the operation and return at once\n\n"
@@ -300,7 +300,8 @@ static int rekey (struct change *change)
     }
     if (code == CLI_OK && change->watched && !over)
         return cli_complain (CLI_UNAVAILABLE,
-            "node %u has not changed its key yet; it goes on by itself as soon as it runs and reaches the others",
+            "node %u has not changed its key yet; it goes on by itself as soon as it runs and reaches the others, and "
+            "may stop (maitre node may-stop)",
             (unsigned) change->request.node);
     if (code == CLI_OK && change->cli->json)
         cli_print_json (json_pack ("{s:I, s:b}", "node", (json_int_t) change->request.node, "over", over));

@@ -74,32 +74,35 @@ enum table {
     TABLE_DELETION,         /* (nothing)                        deletion-record: deleted.h */
     TABLE_DELETED, /* id                               empty; of a deleted provider, or of one of its objects */
 
-    TABLE_METADATA = 200,       /* object, party                metadata-record */
-    TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
-    TABLE_CONTACT_DUE,          /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
-    TABLE_FACTOR_REQUIRED,      /* provider                     empty: its members need a second factor */
-    TABLE_INVITATIONS,          /* provider                     staff-invitations */
-    TABLE_LEGAL,                /* provider, revision u32       legal-texts */
-    TABLE_PRIVACY_LOG,          /* provider, number u64         privacy-entry */
-    TABLE_USER = 64,            /* normalised login             user */
-    TABLE_USER_ID,              /* user                         normalised login */
-    TABLE_SESSION,              /* user, session                session */
-    TABLE_API_KEY,              /* key                          api-key */
-    TABLE_ALIAS = 130,          /* digest                       alias-entry; the system shard's */
-    TABLE_ALIAS_OF,             /* user, kind u8                the digest; the system shard's */
-    TABLE_SAVED_BOOKINGS,       /* user                         saved-bookings */
-    TABLE_ENDED_TOKENS = 72,    /* user, session or key         ended-tokens; the system shard's */
-    TABLE_SIGNUP = 73,          /* (nothing)                    signup-settings; these three: system shard */
-    TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */
-    TABLE_LAST_BACKUP = 75,     /* (nothing)                    backup-note */
-    TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's */
-    TABLE_PLACEMENT = 80,       /* (nothing)                    placement; the system shard's */
-    TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's */
-    TABLE_NUMBER_SERIES = 85,   /* first number u64             empty; one for each restore: billing/numbering.h */
-    TABLE_EVENT = 96,           /* seq u64                      event */
-    TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h */
-    TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64 */
-    TABLE_PREPARED = 104,       /* part                         txn-prepared: taken for another shard, undecided */
+    TABLE_METADATA = 200,        /* object, party                metadata-record */
+    TABLE_CONTACT_DAYS,          /* provider                     its contact_days, u32 */
+    TABLE_CONTACT_DUE,           /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
+    TABLE_FACTOR_REQUIRED,       /* provider                     empty: its members need a second factor */
+    TABLE_INVITATIONS,           /* provider                     staff-invitations */
+    TABLE_LEGAL,                 /* provider, revision u32       legal-texts */
+    TABLE_PRIVACY_LOG,           /* provider, number u64         privacy-entry */
+    TABLE_USER = 64,             /* normalised login             user */
+    TABLE_USER_ID,               /* user                         normalised login */
+    TABLE_SESSION,               /* user, session                session */
+    TABLE_API_KEY,               /* key                          api-key */
+    TABLE_ALIAS = 130,           /* digest                       alias-entry; the system shard's */
+    TABLE_ALIAS_OF,              /* user, kind u8                the digest; the system shard's */
+    TABLE_SAVED_BOOKINGS,        /* user                         saved-bookings */
+    TABLE_ENDED_TOKENS = 72,     /* user, session or key         ended-tokens; the system shard's */
+    TABLE_SIGNUP = 73,           /* (nothing)                    signup-settings; these three: system shard */
+    TABLE_SIGNUP_ACCOUNT = 74,   /* user                       signup-account */
+    TABLE_LAST_BACKUP = 75,      /* (nothing)                    backup-note */
+    TABLE_APPLICATION_DUE = 79,  /* expires u64, user          empty; the system shard's */
+    TABLE_PLACEMENT = 80,        /* (nothing)                    placement; the system shard's */
+    TABLE_KEYRING = 81,          /* (nothing)                    keyring; the system shard's */
+    TABLE_NUMBER_SERIES = 85,    /* first number u64             empty; one for each restore: billing/numbering.h */
+    TABLE_EVENT = 96,            /* seq u64                      event */
+    TABLE_PLACE = 97,            /* principal, shard u32         empty: places.h */
+    TABLE_TOLD = 98,             /* (nothing)                    cluster u64, event u64 */
+    TABLE_RECOVERY = 99,         /* (nothing)                    packed: txn_recovery.c */
+    TABLE_EVENTS_SURVIVED = 100, /* recovery u64                event u64: events_number.h */
+    TABLE_CARD_REWIND = 101,     /* (nothing)                    card-mark: pay_mark.c; the system shard's */
+    TABLE_PREPARED = 104,        /* part                         txn-prepared: taken for another shard, undecided */
     TABLE_NEWS =
         105, /* shard u32, index u64, reservation   its part or whole in that shard, which has not heard of it yet */
     TABLE_WAITING_APART = 106, /* reservation                  empty: it waits for items of several shards */

@@ -89,7 +89,13 @@ static const char *visit_payment (
     struct payment payment;
     if (!payment_load (call, id, &payment) || !id_equal (&payment.provider, &deletion->provider) || payment.written_off)
         return NULL;
-    if (payment.has_step || payment.state == PAY_STATE_AUTHORIZED)
+    /* After the check, a change of a shared booking can begin a refund. The provider's desk is gone by then, and cannot
+     * confirm one. Other refunds end by themselves. */
+    bool is_late =
+        payment.has_step && deletion->stage == DELETION_STAGE_MARKING && (deletion->hashes & CHECK_IS_WATCHED) != 0;
+    if (is_late && payment.way != PAY_WAY_DESK)
+        return obstacle (call, "payment", id, "is being refunded; try again in a minute");
+    if (!is_late && (payment.has_step || payment.state == PAY_STATE_AUTHORIZED))
         return obstacle (call, "payment", id, "is not settled; wait for it, or resolve or cancel it");
     if (!marks)
         return NULL;

@@ -11,6 +11,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/booking/txn/txn.h"
+#include "node/services/booking/txn/txn_recovery.h"
 #include "node/services/business/business.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/frame/admit.h"
@@ -122,6 +123,8 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
     } else if (entry->kind == LOG_KIND_ADOPT_STAYS) {
         units_adoption_step (call);
         as_node (call, portal_convert_step);
+    } else if (entry->kind == LOG_KIND_RECOVERY) {
+        txn_recovery_step (call);
     } else if (entry->kind == LOG_KIND_TOLD) {
         places_told (call, entry->cut);
     } else if (entry->kind == LOG_KIND_DROP_MESSAGES) {
@@ -195,6 +198,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .recent_head = &recent_head,
         .freed = &freed,
     };
+    txn_recovery_begin (&call);
     uint64_t events_before = meta.events_last;
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)

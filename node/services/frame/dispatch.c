@@ -346,6 +346,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CLUSTER_KEEP_NODE] = {.apply = cluster_keep_node_apply},
     [METHOD_NUMBER_CLUSTER_PAUSE_MOVES] = {.apply = cluster_pause_moves_apply},
     [METHOD_NUMBER_CLUSTER_SET_REPLICATION] = {.apply = cluster_set_replication_apply},
+    [METHOD_NUMBER_CLUSTER_NOTE_RECOVERY] = {.apply = cluster_note_recovery_apply},
+    [METHOD_NUMBER_CLUSTER_OPEN_SHARDS] = {.apply = cluster_open_shards_apply},
     [METHOD_NUMBER_CLUSTER_BIND_FOLDER] = {.apply = cluster_bind_folder_apply},
     [METHOD_NUMBER_CLUSTER_NOTE_MOVES] = {.apply = cluster_note_moves_apply},
     [METHOD_NUMBER_CLUSTER_PLACEMENT] = {.read = cluster_placement_read, .anonymous = true},

@@ -7,6 +7,7 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/txn/txn_recovery.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -16,7 +17,7 @@
 #include "node/services/ordering/order/order.h"
 #include "node/services/ordering/order/order_lookup.h"
 
-static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
+static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_RECOVERY, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
     LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS, LOG_KIND_ADOPT_STAYS}; /* by priority */
 
 #define TIMER_KINDS_COUNT (sizeof timer_kinds / sizeof *timer_kinds)
@@ -51,6 +52,8 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
         return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_ADOPT_STAYS:
         return units_adoption_is_due (state) || portal_convert_is_due (state) ? 0 : UINT64_MAX;
+    case LOG_KIND_RECOVERY:
+        return txn_recovery_is_due (config, state) ? 0 : UINT64_MAX;
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:
@@ -97,7 +100,7 @@ static bool due_entry (const struct services_config *config, struct state *state
             return true;
         }
         *entry = (struct log_entry){.kind = kind, .time_ms = time_ms, .has_cut = true};
-        if (kind == LOG_KIND_INDEX_RESERVATIONS || kind == LOG_KIND_ADOPT_STAYS)
+        if (kind == LOG_KIND_INDEX_RESERVATIONS || kind == LOG_KIND_ADOPT_STAYS || kind == LOG_KIND_RECOVERY)
             return true;
         entry->cut = kind == LOG_KIND_DROP_RECORDS  ? outcomes_cut (config, state, &meta, time_ms)
                      : kind == LOG_KIND_DROP_EVENTS ? events_cut (config, state, &meta, time_ms)

@@ -113,6 +113,8 @@ WARN_UNUSED enum status store_suspect_clear (struct store *store);
  * bad name or over 1 MiB, INTERNAL when the disk refuses (the old content stays). get: allocates *data (free it);
  * NOT_FOUND, DATA_LOSS when the checksum is wrong, INTERNAL. */
 WARN_UNUSED enum status store_file_put (struct store *store, const char *name, struct bytes content);
+/* Unless it `syncs`, a power failure can leave the file old or corrupt. */
+WARN_UNUSED enum status store_file_replace (struct store *store, const char *name, struct bytes content, bool syncs);
 /* Not empty: the cluster shrank to this node, and whatever store_options.state_from_others says, nobody has the rest. */
 #define STORE_ALONE_FILE "alone"
 WARN_UNUSED enum status store_file_get (struct store *store, const char *name, uint8_t **data, size_t *len);

@@ -26,7 +26,7 @@ function(maitred_alloc_test name)
 endfunction()
 
 file(GLOB world CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/test/support/shard_world*.c)
-maitred_alloc_test(test_alloc_pure SOURCES ${world} FAULTY shard machine legacy services placement keyring raft gossip route ring LIBS fiber tree zone
+maitred_alloc_test(test_alloc_pure SOURCES ${world} FAULTY shard machine legacy services placement keyring raft gossip route ring LIBS health fiber tree zone
   PkgConfig::UTF8PROC PkgConfig::CODES PkgConfig::LZ4)
 maitred_alloc_test(test_alloc_tree FAULTY tree)
 

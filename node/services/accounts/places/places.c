@@ -123,11 +123,17 @@ void places_read (struct service_call *call)
 
 /* ---- how far everybody was told */
 
+/* After a restore or a recovery, other shards may lack what they were told. */
+static uint64_t history_of (const struct services_config *config)
+{
+    return config->cluster + (config->recovery != NULL ? config->recovery->number : 0);
+}
+
 void places_told (struct service_call *call, uint64_t seq)
 {
     uint8_t packed[TOLD_BYTES];
     struct key key = key_table (TABLE_TOLD);
-    bytes_put_u64 (packed, call->config->cluster);
+    bytes_put_u64 (packed, history_of (call->config));
     bytes_put_u64 (packed + 8, seq);
     state_put (call->state, key_of (&key), bytes_of (packed, sizeof packed));
 }
@@ -140,7 +146,7 @@ bool services_told (const struct services_config *config, struct state *state, u
     struct id who;
     *seq = 0;
     if (!state_get (state, key_of (&key), &stored) || stored.len != TOLD_BYTES ||
-        bytes_get_u64 (stored.data) != config->cluster) /* of the cluster that this one was restored from */
+        bytes_get_u64 (stored.data) != history_of (config))
         return !services_somebody (state, &walk, &who);
     *seq = bytes_get_u64 (stored.data + 8);
     return true;

@@ -194,4 +194,7 @@ bool pay_card_account_is_valid (struct bytes account);
 /* Nobody has to hand an advance back while the guest is still there. */
 bool pay_is_open_advance (struct service_call *call, const struct payment *payment);
 
+/* Shards have lost their writes since that time, so the worker must read the later events of cards again. */
+void pay_marks_rewind (struct service_call *call, uint64_t since_ms);
+
 #endif

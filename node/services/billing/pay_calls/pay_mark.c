@@ -3,6 +3,7 @@
 #include "node/services/billing/pay_calls/pay.h"
 
 #define MARKS_MAX 10000
+#define EVENTS_KEPT_MS (UINT64_C (30) * 86400000) /* by Stripe */
 
 static struct key mark_key (struct bytes account)
 {
@@ -41,6 +42,35 @@ static bool check_new (struct service_call *call, struct bytes account)
     return !call->answered;
 }
 
+/* The latest rewind, which takes effect on a mark when that is read. */
+static struct card_mark load_rewind (struct service_call *call)
+{
+    const struct key key = key_table (TABLE_CARD_REWIND);
+    struct card_mark rewind;
+    return service_load (call, &key, &card_mark_type, &rewind) ? rewind : (struct card_mark){0};
+}
+
+static void apply_rewind (const struct card_mark *rewind, struct card_mark *mark)
+{
+    if (mark->rewound_ms >= rewind->rewound_ms)
+        return;
+    mark->has_rewound_ms = true;
+    mark->rewound_ms = rewind->rewound_ms;
+    mark->read_ms = rewind->read_ms < mark->read_ms ? rewind->read_ms : mark->read_ms;
+}
+
+void pay_marks_rewind (struct service_call *call, uint64_t since_ms)
+{
+    const struct key key = key_table (TABLE_CARD_REWIND);
+    const struct card_mark earlier = load_rewind (call); /* some account may not have been read since */
+    bool still_counts = earlier.has_rewound_ms && call->time_ms < earlier.rewound_ms + EVENTS_KEPT_MS;
+    service_store (call, &key, &card_mark_type,
+        &(struct card_mark){.account = BYTES_LITERAL ("own"),
+            .read_ms = still_counts && earlier.read_ms < since_ms ? earlier.read_ms : since_ms,
+            .has_rewound_ms = true,
+            .rewound_ms = call->time_ms});
+}
+
 void pay_save_mark_apply (struct service_call *call)
 {
     const struct pay_save_mark_request *request = call->request;
@@ -51,8 +81,13 @@ void pay_save_mark_apply (struct service_call *call)
     bool exists = service_load (call, &key, &card_mark_type, &mark), removes = request->action == MARK_ACTION_REMOVE;
     if (call->damaged || (!exists && !removes && !check_new (call, request->account)))
         return;
-    if (!exists || (request->action == MARK_ACTION_ADVANCE && request->read_ms > mark.read_ms))
+    const struct card_mark rewind = load_rewind (call);
+    if (!exists)
         mark = (struct card_mark){.account = request->account, .read_ms = request->read_ms};
+    apply_rewind (&rewind, &mark);
+    if (request->action == MARK_ACTION_ADVANCE && request->rewound_ms == mark.rewound_ms &&
+        request->read_ms > mark.read_ms)
+        mark.read_ms = request->read_ms;
     if (!removes)
         service_store (call, &key, &card_mark_type, &mark);
     else if (exists)
@@ -87,6 +122,9 @@ void pay_list_marks_read (struct service_call *call)
     }
     list.reply.marks = service_alloc (call, PAY_LIST_MARKS_REPLY_MARKS_COUNT_MAX * sizeof *list.reply.marks);
     scan_from (call, &from, list_visit, &list);
+    const struct card_mark rewind = load_rewind (call);
+    for (size_t i = 0; i < list.reply.marks_count && !call->damaged; i++)
+        apply_rewind (&rewind, &list.reply.marks[i]);
     if (!call->damaged)
         service_reply_ok (call, &pay_list_marks_reply_type, &list.reply);
 }

@@ -12,6 +12,7 @@
 #include "node/services/billing/numbering.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/booking/txn/txn_recovery.h"
 #include "node/services/inventory/units/load.h"
 
 #define ROWS_A_TIME 256
@@ -126,6 +127,7 @@ void services_restored (const struct services_config *config, struct state *stat
         return;
     call.rules = meta.rules;
     numbering_restart (&call);
+    txn_recovery_forget (&call);
     while (found.count == ROWS_A_TIME) {
         struct key from = key_entity (TABLE_RESERVATION, &found.last), to = key_table (TABLE_RESERVATION);
         key_bytes (&from, BYTES_LITERAL ("\0")); /* behind it */

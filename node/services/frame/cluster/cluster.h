@@ -21,6 +21,8 @@ void cluster_remove_node_apply (struct service_call *call);
 void cluster_keep_node_apply (struct service_call *call);
 void cluster_pause_moves_apply (struct service_call *call);
 void cluster_set_replication_apply (struct service_call *call);
+void cluster_note_recovery_apply (struct service_call *call);
+void cluster_open_shards_apply (struct service_call *call);
 /* True after refusing the call, which it does unless the verdict is PLACEMENT_FINE. */
 bool cluster_refused (struct service_call *call, enum placement_verdict verdict);
 

@@ -1,7 +1,9 @@
 /* Who joins and who leaves. The system shard alone decides: it gives the numbers and the replica ids. */
 #include "node/services/frame/cluster/cluster.h"
 
+#include "node/placement/placement_recover.h"
 #include "node/placement/placement_resize.h"
+#include "node/services/billing/pay_calls/pay.h"
 
 bool cluster_refused (struct service_call *call, enum placement_verdict verdict)
 {
@@ -144,4 +146,59 @@ void cluster_set_replication_apply (struct service_call *call)
         .moves = placement_resize_left (&record, shards),
         .epoch = record.epoch};
     service_reply_ok (call, &set_replication_reply_type, &reply);
+}
+
+void cluster_note_recovery_apply (struct service_call *call)
+{
+    if (!service_is_node (call)) {
+        service_refuse (call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
+            "only a node chooses the survivors; use maitre cluster recover", NULL);
+        return;
+    }
+    struct placement record = cluster_record_load (call);
+    if (cluster_refused (
+            call, placement_recover (&record, call->request, call->config->shard_count, call->time_ms, call->arena)))
+        return;
+    cluster_record_store (call, &record);
+    const struct note_recovery_request *request = call->request;
+    uint64_t since_ms = call->time_ms;
+    for (size_t i = 0; i < request->shards_count; i++)
+        since_ms = request->shards[i].last_write_ms < since_ms ? request->shards[i].last_write_ms : since_ms;
+    pay_marks_rewind (call, since_ms);
+    service_reply_ok (call, &empty_type, &(struct empty){0});
+}
+
+static uint64_t count_closed (const struct placement *record)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < record->recovery.closed.len; i++)
+        count += (uint64_t) __builtin_popcount (record->recovery.closed.data[i]);
+    return count;
+}
+
+void cluster_open_shards_apply (struct service_call *call)
+{
+    const struct open_shards_request *request = call->request;
+    if (!is_admin (call))
+        return;
+    if (request->shard > call->config->shard_count) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD",
+            "the cluster has no such shard; maitre cluster status says how many there are", "shard");
+        return;
+    }
+    struct placement record = cluster_record_load (call);
+    uint64_t before = count_closed (&record);
+    if (request->recovery != record.recovery.number) {
+        call->in_doubt = true; /* so it is not recorded, and the same request id can succeed */
+        cluster_refused (call, PLACEMENT_OUTDATED);
+        return;
+    }
+    if (cluster_refused (call,
+            placement_open (&record, (uint32_t) request->shard, call->arena) ? PLACEMENT_FINE : PLACEMENT_NO_MEMORY))
+        return;
+    const struct open_shards_reply reply = {
+        .opened = before - count_closed (&record), .closed = count_closed (&record)};
+    if (reply.opened > 0)
+        cluster_record_store (call, &record);
+    service_reply_ok (call, &open_shards_reply_type, &reply);
 }

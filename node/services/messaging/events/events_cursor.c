@@ -1,13 +1,15 @@
 #include "node/services/messaging/events/events.h"
 
+#include "node/services/base/feed/events_number.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/feed_cursor.h"
 
 struct bytes events_cursor (struct service_call *call, uint64_t next)
 {
-    return feed_cursor_write (
-        (struct feed_cursor){.shard = call->config->shard, .cluster = call->config->cluster, .next = next},
+    return feed_cursor_write ((struct feed_cursor){.shard = call->config->shard,
+                                  .cluster = call->config->cluster,
+                                  .next = events_number_published (call, next)},
         service_alloc (call, FEED_CURSOR_BYTES));
 }
 
@@ -57,10 +59,11 @@ bool events_cursor_open (
             "this cursor is of another shard's feed; ask about the same thing as when you got it");
         return false;
     }
-    *next = position.next;
-    if (*next > meta->events_last + 1) {
+    *next = feed_cursor_stored (position.next);
+    if (*next > meta->events_last + 1 || events_number_is_lost (call, position.next)) {
         refuse (call, STATUS_INVALID_ARGUMENT, "CURSOR_AHEAD",
-            "this cursor is ahead of all that has happened: no reply gave it; begin without one");
+            "this cursor is ahead of all that has happened: no reply gave it, or a recovery has lost events before it; "
+            "read the present state anew, and begin without one");
         return false;
     }
     if (*next < meta->events_first && PLANTED (FEED_CUT_UNSEEN))

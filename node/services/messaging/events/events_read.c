@@ -1,6 +1,7 @@
 /* events.Read: whose events they are is settled once, and what is not the caller's business is never among them. */
 #include "node/services/messaging/events/events.h"
 
+#include "node/services/base/feed/events_number.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
 #include "schemas/generated/order.h"
@@ -141,6 +142,7 @@ static uint64_t collect (struct service_call *call, struct reading *reading, uin
         /* A reader of the whole shard relies on numbers without gaps, and ignores `work` unless it is the worker. */
         if (event->kind == FEED_KIND_SOLD && !reading->request->has_kinds && !wants_visible (reading->request))
             event->kind = FEED_KIND_WORK;
+        event->seq = events_number_published (call, next);
         event->has_cursor = true;
         event->cursor = events_cursor (call, next + 1);
         if (!service_page_room (&reading->page, reply->events_count, call->arena->used - before))

@@ -253,7 +253,7 @@ void sweep_missed_read (struct service_call *call)
     }
     struct work_mark mark = work_load_mark (call);
     bool lost = mark.has_cursor && feed_cursor_read (mark.cursor, &read) && read.cluster == call->config->cluster &&
-                read.next < meta.events_first;
+                feed_cursor_stored (read.next) < meta.events_first;
     bool kept = meta.events_first <= meta.events_last && events_load (call, meta.events_first, &oldest);
     struct sweep sweep = {.key_len = AT_REST + 8 + ID_SIZE,
         .value_len = RESERVE_LOOKUP_CHANGED_BYTES,
@@ -263,7 +263,7 @@ void sweep_missed_read (struct service_call *call)
             .has_since_ms = lost && mark.has_unread_ms,
             .since_ms = mark.unread_ms,
             .has_missed = true,
-            .missed = lost ? meta.events_first - read.next : 0}};
+            .missed = lost ? meta.events_first - feed_cursor_stored (read.next) : 0}};
     if (sweep.reply.has_since_ms)
         answer_page (call, &sweep, TABLE_RESERVATION_CHANGED, visit_changed, NULL);
     else if (!call->damaged)

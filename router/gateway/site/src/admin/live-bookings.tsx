@@ -30,7 +30,7 @@ async function follow(signal: AbortSignal, report: (feed: Feed) => void) {
       feed = { count: feed.count + page.events.length, latest, interrupted: false };
       cursor = page.cursor;
     } catch (error) {
-      if (isRefusal(error, "COMPACTED")) cursor = undefined;
+      if (isRefusal(error, "COMPACTED") || isRefusal(error, "CURSOR_AHEAD")) cursor = undefined;
       feed = { ...feed, interrupted: true };
     }
     if (!signal.aborted) report(feed);

@@ -19,8 +19,8 @@ const states: Record<ClusterNode["state"], [string, Tone]> = {
   left: ["Shut down", "warning"],
 };
 
-const stateOf = ({ state, forbidden }: ClusterNode): [string, Tone] =>
-  forbidden ? ["Forbidden", "danger"] : states[state];
+const stateOf = ({ state, forbidden, down }: ClusterNode): [string, Tone] =>
+  forbidden ? ["Forbidden", "danger"] : down ? ["Switched off", "warning"] : states[state];
 
 export function sizeText(bytes: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));

@@ -1,0 +1,149 @@
+/* A leader follows the rule of node/health/leadership.h. This file decides only when, because each handover stops writes. */
+#include "node/shard/shard_internal.h"
+
+#define BETTER_FOR_MS 3000
+#define KEEPS_UP_ENTRIES 64
+
+static const struct leadership_node *node_of (const struct shard *self, const struct raft_member *member)
+{
+    static const struct leadership_node sound;
+    return self->view != NULL && member != NULL && member->node <= LEADERSHIP_NODES_MAX
+               ? &self->view->nodes[member->node]
+               : &sound;
+}
+
+static const struct leadership_node *own_node (const struct shard *self)
+{
+    return node_of (self, raft_configuration_find (raft_configuration (self->raft), self->replica));
+}
+
+/* How long this replica, and the quickest others that make a majority with it, take for a sync. */
+static uint32_t majority_sync_ms (const struct shard *self)
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    uint64_t speeds[RAFT_MEMBERS_MAX] = {0};
+    for (uint32_t i = 0; i < members->count; i++) {
+        const struct leadership_node *node = node_of (self, &members->members[i]);
+        speeds[i] = node->is_unreachable ? 0 : UINT32_MAX - node->sync_ms;
+    }
+    uint64_t speed = raft_quorum_reached (members, speeds);
+    uint32_t others_ms = speed == 0 ? 0 : UINT32_MAX - (uint32_t) speed, own_ms = own_node (self)->sync_ms;
+    return others_ms > own_ms ? others_ms : own_ms;
+}
+
+/* A follower knows it only from the nodes' reports. */
+static bool leader_reaches (const struct shard *self, uint32_t leader_node, const struct raft_member *member)
+{
+    const struct leadership_node *leader = &self->view->nodes[leader_node], *node = node_of (self, member);
+    if (leader == own_node (self))
+        return !node->is_unreachable;
+    bool is_cut_off = leader->far_end == member->node || (leader->broken_links > 1 && node->broken_links > 0);
+    return node == leader || (!node->is_silent && !is_cut_off);
+}
+
+bool shard_lacks_room (const struct shard *self, uint32_t leader_node)
+{
+    if (self->view == NULL || !self->view->has_trouble)
+        return false;
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    uint64_t stores[RAFT_MEMBERS_MAX] = {0};
+    bool any_is_full = false;
+    for (uint32_t i = 0; i < members->count; i++) {
+        const struct leadership_node *node = node_of (self, &members->members[i]);
+        any_is_full = any_is_full || (node->is_full && !node->is_unreachable);
+        stores[i] = !node->is_full && leader_reaches (self, leader_node, &members->members[i]);
+    }
+    return any_is_full && raft_quorum_reached (members, stores) == 0;
+}
+
+static uint64_t lag_of (const struct shard *self, const struct raft_peer_status *peer)
+{
+    uint64_t unstored = self->status.last_index - peer->match;
+    uint64_t unapplied =
+        peer->applied != 0 && peer->applied < self->status.commit ? self->status.commit - peer->applied : 0;
+    return (unstored > KEEPS_UP_ENTRIES ? unstored : 0) + (unapplied > BALANCE_APPLY_LAG ? unapplied : 0);
+}
+
+static size_t list_candidates (const struct shard *self, struct leadership_candidate candidates[RAFT_MEMBERS_MAX])
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    size_t count = 0;
+    for (const struct raft_member *member = members->members; member < members->members + members->count; member++) {
+        struct raft_peer_status peer;
+        if (!raft_peer_status (self->raft, member->replica, &peer) || !peer.may_lead)
+            continue;
+        /* A peer that has not reported what it has applied has not reported its fitness either. */
+        if (shard_fitness (self) == RAFT_FIT || (peer.applied != 0 && peer.applied >= self->stalled_index))
+            candidates[count++] = (struct leadership_candidate){
+                member->replica, node_of (self, member), member->rank, lag_of (self, &peer)};
+    }
+    return count;
+}
+
+static bool hand_over (struct shard *self, const struct leadership_candidate *successor)
+{
+    self->outdone_since_ms = 0;
+    return shard_raft_step (self, &(struct raft_event){.type = RAFT_TRANSFER, .replica = successor->replica}) ==
+           STATUS_OK;
+}
+
+/* A preferred replica that does not take over, or gives the leadership back, is asked less and less often. */
+static void return_to_preferred (struct shard *self, const struct leadership_choice *choice)
+{
+    self->balance_next_ms = self->now_ms + BALANCE_AFTER_MS;
+    if (choice->reason != LEADERSHIP_PREFERRED || choice->successor->lag > 0 || !hand_over (self, choice->successor))
+        return;
+    self->balance_tried_ms = self->now_ms;
+    self->balance_after_ms *= 2;
+    if (self->balance_after_ms > BALANCE_AFTER_MS_MAX)
+        self->balance_after_ms = BALANCE_AFTER_MS_MAX;
+    self->balance_next_ms = self->now_ms + self->balance_after_ms;
+}
+
+static void reconsider (struct shard *self, bool is_unable, bool may_return)
+{
+    struct leadership_candidate candidates[RAFT_MEMBERS_MAX];
+    struct leadership_node own = *own_node (self);
+    if (is_unable)
+        own.obstacle = LEADERSHIP_UNABLE;
+    size_t count = list_candidates (self, candidates);
+    const struct leadership_choice choice = leadership_choose (&own, candidates, count);
+    /* A leader's bad network hides the better voters for moments, which must not restart the wait. */
+    bool is_unsure = own.network_ms > 0 && count + 1 < raft_configuration (self->raft)->count;
+    if (choice.reason == LEADERSHIP_BETTER && self->outdone_since_ms == 0)
+        self->outdone_since_ms = self->now_ms;
+    else if (choice.reason != LEADERSHIP_BETTER && !is_unsure)
+        self->outdone_since_ms = 0;
+    if (choice.reason == LEADERSHIP_URGENT || (choice.reason == LEADERSHIP_BETTER && choice.successor->lag == 0 &&
+                                                  self->now_ms >= self->outdone_since_ms + BETTER_FOR_MS))
+        (void) hand_over (self, choice.successor);
+    else if (may_return)
+        return_to_preferred (self, &choice);
+}
+
+void shard_leadership_step (struct shard *self)
+{
+    bool has_trouble = self->view != NULL && self->view->has_trouble;
+    raft_sync_time_set (self->raft, has_trouble ? majority_sync_ms (self) : 0);
+    if (self->status.role != RAFT_LEADER || self->status.transferring)
+        return;
+    bool is_unable = self->withdrawn || shard_fitness (self) != RAFT_FIT;
+    bool may_return = self->view != NULL && self->now_ms >= self->balance_next_ms && shard_ready (self);
+    if (has_trouble || is_unable || may_return || self->outdone_since_ms != 0)
+        reconsider (self, is_unable, may_return);
+}
+
+void shard_leadership_gained (struct shard *self)
+{
+    bool came_back =
+        self->balance_tried_ms != 0 && self->now_ms < self->balance_tried_ms + self->balance_after_ms + BALANCE_BACK_MS;
+    if (!came_back)
+        self->balance_after_ms = BALANCE_AFTER_MS;
+    self->balance_next_ms = self->now_ms + self->balance_after_ms;
+    self->outdone_since_ms = 0;
+}
+
+void shard_withdraw (struct shard *self)
+{
+    self->withdrawn = true;
+}
