@@ -167,10 +167,10 @@ struct calls_shard *calls_shard_of (struct calls_world *world, const struct id *
 /* Applies one log entry and checks what it changed. `call` is NULL for housekeeping. */
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
 
-/* The same for an entry of a cluster. The request of a call between its nodes is not known. */
+/* The same for an entry of a cluster. `cause` is the call on whose rights it acts, or NULL. */
 struct committed_entry;
 void calls_follow (struct calls_shard *shard, const struct committed_entry *entry, const struct calls_call *call,
-    bool is_between_nodes);
+    const struct calls_call *cause);
 
 /* Everything that happens after calls_save is undone by calls_roll_back. Savepoints nest, and end within their step. */
 struct calls_savepoint {

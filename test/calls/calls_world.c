@@ -269,7 +269,7 @@ static void read_changes (struct calls_shard *shard)
         world->changes[i].after = read_row (shard, world->changes[i].key);
 }
 
-static void check_changes (struct calls_shard *shard, const struct calls_call *call, bool is_between_nodes)
+static void check_changes (struct calls_shard *shard, const struct calls_call *call)
 {
     struct calls_world *world = shard->world;
     for (size_t i = 0; i < world->changes_count; i++) {
@@ -285,8 +285,6 @@ static void check_changes (struct calls_shard *shard, const struct calls_call *c
         calls_check_menus (shard, change);
         calls_check_orders (shard, change);
         calls_check_tables (shard, change);
-        if (is_between_nodes) /* the other checks ask who made the change */
-            continue;
         calls_check_money (shard, call, change);
         calls_check_terms (shard, change);
         calls_check_contacts (shard, change);
@@ -319,25 +317,25 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         return;
     read_changes (shard);
     calls_check_entries (shard, payload);
-    check_changes (shard, call, false);
+    check_changes (shard, call);
 }
 
 void calls_follow (struct calls_shard *shard, const struct committed_entry *entry, const struct calls_call *call,
-    bool is_between_nodes)
+    const struct calls_call *cause)
 {
     static struct buffer spare;
     struct calls_world *world = shard->world;
     if (world->savepoints == 0)
         arena_reset (&world->entry_arena);
     arena_reset (&world->service_arena);
-    world->cause = call;
-    if (call != NULL)
+    world->cause = cause;
+    if (call != NULL && call == cause)
         calls_note_favours (world, call);
     if (machine_apply (&shard->config, &shard->state, entry, &world->service_arena, &spare,
             &(struct entry_effects){0}) != STATUS_OK)
         calls_fail ("an entry halts its shard", NULL);
     read_changes (shard);
-    check_changes (shard, call, is_between_nodes);
+    check_changes (shard, call);
     world->cause = NULL;
 }
 

@@ -200,7 +200,7 @@ TEXT
 @test "the simulators refuse what is no number within its bounds, and read it as no other one" {
   sim=$BIN/test/sim/maitred_sim simulate="$BIN/test/sim/maitred_simulate --simulator $BIN/test/sim/maitred_sim --quiet"
   for words in "$sim --draw --seed x" "$sim --draw --seed 7x" "$sim --draw --seed -1" "$sim --draw --seed 99999999999999999999" \
-    "$sim --draw --seeds 0" "$sim --draw --duration 0" "$sim --draw --families 999999999999" "$sim --draw --families 8000000000" \
+    "$sim --draw --seeds 0" "$sim --draw --duration 0" "$sim --draw --families 999999999999" "$sim --draw --families 20000000000" \
     "$sim --draw --families 0x7" "$simulate --seeds 99999999999999999999" "$simulate --seeds 1 --from x" "$simulate --seeds 1 --jobs 257" \
     "$simulate --minutes 99999999" "$ROOT/scripts/simulate --seeds 1 --jobs 0" "$BIN/test/sim/maitred_sim_gossip --seed x"; do
     # shellcheck disable=SC2086

@@ -49,10 +49,14 @@
 #define SIM_STOP SIM_FAMILY (36) /* planned stops */
 #define SIM_MANY_SHARDS SIM_FAMILY (37)
 #define SIM_ALL_CALLS SIM_FAMILY (38) /* the all-calls generator is the workload */
-#define SIM_FAMILIES 39
+#define SIM_LASTING SIM_FAMILY (39)   /* after the other faults, some stay for a minute */
+#define SIM_RECOVERY SIM_FAMILY (40)  /* in the end, most replicas of a shard are lost */
+#define SIM_FAMILIES 41
 
 extern const char *const sim_family_names[SIM_FAMILIES];
 
 uint64_t sim_families_draw (uint64_t seed, _Bool services);
+/* Adds SIM_LASTING, and removes the families after which a majority may need the other nodes or an operator. */
+uint64_t sim_families_lasting (uint64_t families);
 
 #endif

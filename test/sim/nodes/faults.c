@@ -247,6 +247,7 @@ void faults_heal (void)
         machine->wall_offset_ms = 0;
         machine->name_fails = disk->slow = disk->nearly_full = disk->full = disk->sync_fails = false;
         disk->on_sync = NULL;
+        disk->sync_delay_us = 0;
     }
     FOR_EACH_NODE (node) {
         faults_change_version (node, RULES_NEWEST);

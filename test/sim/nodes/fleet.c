@@ -17,7 +17,6 @@ static void draw_small_limits (void)
     fleet.small_queues = sim_chance (2);
     fleet.small_entries = sim_chance (2);
     fleet.small_budgets = sim_chance (2);
-    fleet.always_busy = simulation.options.seed / 2 % 2 == 1;
     if (fleet.small_queues) {
         fleet.limits.calls = (uint32_t) sim_between (16, 64) + 4 * fleet.shards_count;
         fleet.limits.password_queue = fleet.limits.password_threads = 1;
@@ -44,7 +43,11 @@ void fleet_draw (void)
 {
     uint64_t shards = sim_between (1, sim_chance (12) ? 32 : sim_chance (4) ? 8 : 3);
     fleet.nodes_count = (uint32_t) sim_between (sim_has (SIM_ROSTER) ? 1 : 3, sim_chance (3) ? FLEET_FOUNDERS_MAX : 4);
-    fleet.replication = sim_chance (10) ? 1 : fleet.nodes_count >= 5 && sim_chance (4) ? 5 : 3;
+    if (sim_has (SIM_RECOVERY))
+        fleet.nodes_count = (uint32_t) sim_between (4, FLEET_FOUNDERS_MAX);
+    fleet.replication = sim_chance (10) && !sim_has (SIM_LASTING | SIM_RECOVERY) ? 1
+                        : fleet.nodes_count >= 5 && sim_chance (4)               ? 5
+                                                                                 : 3;
     if (sim_has (SIM_MANY_SHARDS)) /* moving a thousand would take a minute */
         shards = sim_between (130, !sim_has (SIM_ROSTER | SIM_MEMBERS) && sim_chance (2) ? FLEET_SHARDS_MAX - 1 : 300);
     fleet.shards_count = 1 + (uint32_t) (sim_has (SIM_ALL_CALLS) ? ALL_CALLS_SHARDS : shards);
@@ -61,6 +64,7 @@ void fleet_draw (void)
     if (simulation.options.seed % 7 == 3)
         fleet.election_timeout_ms = (uint32_t) sim_between (
             ELECTION_TIMEOUT_MS_MIN, sim_chance (3) ? ELECTION_TIMEOUT_MS_DEFAULT : ELECTION_TIMEOUT_MS_MAX);
+    fleet.always_busy = simulation.options.seed / 2 % (sim_has (SIM_SMALL) ? 2 : 6) == 1;
     if (sim_has (SIM_SMALL))
         draw_small_limits ();
     if (sim_has (SIM_COMPACT | SIM_BAD_BLOCK | SIM_WRONG_ROW) || simulation.options.archive)

@@ -5,6 +5,7 @@
  *   observer*.c   what each replica does, as its node drives it
  *   history.c     what each shard has committed, and the state that follows from that
  *   faults.c      faults of networks, processes, clocks and disks that lose no synced data
+ *   lasting.c     faults that stay
  *   failpoints.c  crashes and errors at the node's failpoints, and in services
  *   damage.c      lost, corrupt and copied data
  *   health.c      when a cluster has recovered
@@ -41,9 +42,10 @@ struct fleet_node {
     uint64_t version, version_ran; /* the newest cluster version that its program knows, and that its last one knew */
     bool was_downgraded;
     bool joined;
-    bool held_down; /* the supervisor leaves it alone */
-    bool retired;   /* it never runs again */
-    bool is_lost;   /* its data folder is, and the operator has to replace it */
+    bool held_down;   /* the supervisor leaves it alone */
+    bool retired;     /* it never runs again */
+    bool is_lost;     /* its data folder is, and the operator has to replace it */
+    bool is_given_up; /* by a recovery, so its replicas are no part of the history */
     bool stopping;
     bool ready;            /* what /readyz says */
     uint64_t errors_known; /* of its disk when it started */
@@ -76,6 +78,10 @@ struct fleet {
     bool changing;         /* the operator is changing the members */
     uint64_t role_changes; /* of all replicas */
     uint64_t healed_us;
+    uint32_t deaf_nodes; /* a bit for each node whose replica of shard 1 receives no entries */
+    struct fleet_muted { /* a replica whose messages of one term are lost */
+        uint64_t shard, replica, term;
+    } muted;
 };
 
 extern struct fleet fleet;

@@ -62,7 +62,10 @@ static const char *shard_obstacle (uint32_t shard, uint64_t lag)
         return say ("shard %u has no leader", shard);
     if (history_placement ()->has_rows) {
         placement_row_get (history_placement (), fleet.shards_count - 1, shard, &row);
-        if (row.count != history->members.count || count_voters (&history->members) != (row.count == 2 ? 1 : row.count))
+        if (row.count != history->members.count ||
+            count_voters (&history->members) !=
+                row.count - (row.count % 2 == 0 &&
+                                row.count < placement_replication (history_placement (), fleet.shards_count - 1)))
             return say ("shard %u has %u members and %u voters for %u places", shard, history->members.count,
                 count_voters (&history->members), row.count);
     }

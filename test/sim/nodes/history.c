@@ -166,7 +166,43 @@ void history_applied (const struct observed_replica *replica, const struct raft_
     sim_grow (&self->entries, &self->entries_size, ++self->committed, sizeof *self->entries);
     self->entries[self->committed] = (struct history_entry){
         entry->term, entry->checksum, replica->status.term, self->sum, members, self->log_time_ms};
+    if (entry->type == RAFT_ENTRY_COMMAND && sim_has (SIM_RECOVERY))
+        self->entries[self->committed].command =
+            bytes_of (sim_copy (entry->payload.data, entry->payload.len), entry->payload.len);
     simulation.hash ^= entry->checksum;
+}
+
+static uint64_t committed_prefix (const struct observed_replica *replica)
+{
+    const struct history *self = history_of (replica->shard);
+    uint64_t index = replica->applied;
+    while (index < self->committed &&
+           raft_term_at (shard_inside (replica->core).raft, index + 1) == self->entries[index + 1].term)
+        index++;
+    return index;
+}
+
+void history_rewind (const struct observed_replica *survivor)
+{
+    struct history *self = history_of (survivor->shard);
+    uint64_t kept = committed_prefix (survivor);
+    FOR_EACH_NODE (node)
+        if (!node->is_given_up && node->replicas[survivor->shard] != NULL &&
+            committed_prefix (node->replicas[survivor->shard]) > kept)
+            sim_fail ("shard %u is recovered from node %u, although node %u has more", survivor->shard,
+                survivor->node->number, node->number);
+    sim_trace ("shard %u loses %" PRIu64 " committed entries", survivor->shard, self->committed - kept);
+    struct os_process *owner = os_heap_use (NULL);
+    state_map_close (&self->map);
+    state_map_init (&self->map);
+    self->sum = (struct state_sum){0};
+    self->log_time_ms = 0;
+    self->committed = kept;
+    for (uint64_t index = 1; index <= kept; index++)
+        if (self->entries[index].command.len > 0)
+            apply_command (survivor->shard, self,
+                &(struct committed_entry){index, self->entries[index].term, self->entries[index].command});
+    os_heap_use (owner);
 }
 
 bool history_matches (const struct observed_replica *replica)

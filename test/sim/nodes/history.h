@@ -26,6 +26,7 @@ struct history_entry {
     struct state_sum sum;  /* of the state after it */
     uint64_t members;      /* a checksum of the configuration; 0: that of the founding */
     uint64_t log_time_ms;
+    struct bytes command; /* only with SIM_RECOVERY */
 };
 
 struct history {
@@ -64,6 +65,11 @@ struct observed_replica {
     } writing[2048]; /* by persist sequence; a slow disk leaves many batches unsynced */
     uint64_t synced_sequence;
     uint64_t unarchived, archived_ms; /* what it had written back before it knew of an archive; how far that has come */
+    uint64_t round_sent, round_answered, appends_sent;
+    struct observed_read { /* as of its arrival */
+        uint64_t token, committed, last_sent, round_sent, term;
+        bool is_alone;
+    } reads[32];
     uint64_t slept_ms;
     struct observed_time {
         bool known;
@@ -77,6 +83,9 @@ extern void (*history_on_commit) (uint32_t shard, const struct committed_entry *
 /* The same for each reply to txn.Follow. */
 extern void (*history_on_followed) (uint32_t shard, struct bytes reply);
 
+/* The same for each write that reaches a replica. */
+extern void (*history_on_call) (const struct shard_call *call);
+
 /* ---- history.c */
 struct history *history_of (uint32_t shard);
 struct state *history_state (uint32_t shard);
@@ -88,6 +97,8 @@ struct observed_replica *history_leader (uint32_t shard);
 struct history_replica *history_replica (uint32_t shard, uint64_t id);
 void history_elected (const struct observed_replica *leader);
 void history_applied (const struct observed_replica *replica, const struct raft_entry *entry);
+/* A recovery: forgets the committed entries that this replica lacks. */
+void history_rewind (const struct observed_replica *survivor);
 uint64_t history_members_checksum (const struct raft_configuration *members);
 /* Whether the replica's table has the sum of the committed state at its index. */
 bool history_matches (const struct observed_replica *replica);
@@ -111,6 +122,11 @@ void observer_log_writes (struct observed_replica *self, const struct shard_effe
 void observer_log_cut (struct observed_replica *self, uint64_t index);
 void observer_check_sender (const struct raft_message *message);
 void observer_log_synced (const struct fleet_node *node);
+
+/* ---- observer_calls.c */
+void observer_calls_event (struct observed_replica *self, const struct shard_event *event);
+void observer_calls_turn (struct observed_replica *self, const struct shard_effects *effects);
+void observer_check_forwarding (const struct fleet_node *node);
 
 /* ---- observer_time.c */
 void observer_step_slept (struct observed_replica *replica, const struct shard_event *event);

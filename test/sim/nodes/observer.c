@@ -5,6 +5,7 @@
 #include "test/sim/nodes/history.h"
 #include "test/support/reply_hash.h"
 #include "node/engine/engine_internal.h"
+#include "node/placement/placement_recover.h"
 #include "node/shard/call_queue.h"
 #include "node/shard/overlay.h"
 
@@ -106,6 +107,7 @@ SIMULATED (enum status, shard_new, const struct shard_config *given, uint64_t no
     lower_limits (&config);
     history_of (self->shard)->services = config.services;
     history_of (self->shard)->services.rules_known = 0;
+    history_of (self->shard)->services.recovery = NULL;
     enum status status = shard_new (&config, now_ms, out);
     if (status != STATUS_OK) {
         free (self);
@@ -133,7 +135,8 @@ SIMULATED (void, shard_destroy, struct shard **core)
         if (self->replica->damaged && !self->has_stalled && history_matches (self))
             sim_fail ("shard %u: the sound replica of node %u is emptied", self->shard, self->node->number);
         if (!self->replica->damaged && member != NULL && (member->roles & RAFT_VOTER) &&
-            !raft_configuration_joint (members))
+            !raft_configuration_joint (members) &&
+            !placement_set_has (history_placement ()->recovery.forced, self->shard))
             sim_fail ("shard %u: node %u drops a replica that still votes", self->shard, self->node->number);
     }
     self->node->replicas[self->shard] = NULL;
@@ -185,8 +188,17 @@ static void step_queued (struct observed_replica *self, const struct shard_event
 SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event)
 {
     struct observed_replica *self = observed (core);
+    if (event->type == SHARD_EVENT_RAFT && event->raft->type == RAFT_APPEND && self->shard == 1 &&
+        (fleet.deaf_nodes >> self->node->number & 1) != 0)
+        return;
+    if (event->type == SHARD_EVENT_RAFT && self->shard == fleet.muted.shard &&
+        event->raft->from == fleet.muted.replica && event->raft->term == fleet.muted.term)
+        return;
+    observer_calls_event (self, event);
     if (event->type == SHARD_EVENT_RAFT)
         observer_check_sender (event->raft);
+    else if (event->type == SHARD_EVENT_FORCE)
+        history_rewind (self);
     else if (event->type == SHARD_EVENT_COMPACT)
         observer_log_cut (self, event->compact_index);
     else if (event->type == SHARD_EVENT_DOUBT)
@@ -248,6 +260,7 @@ static void observe_turn (struct observed_replica *self, const struct shard_effe
         shard_check (self->core);
     while (self->applied < shard_inside (self->core).applied)
         history_applied (self, raft_entry (shard_inside (self->core).raft, ++self->applied));
+    observer_calls_turn (self, effects);
     for (size_t i = 0; i < effects->replies_count && history_on_followed != NULL; i++) {
         const struct services_reply *reply = &effects->replies[i].reply;
         const struct call *call = call_find (&self->node->engine->calls, effects->replies[i].token);
@@ -268,7 +281,7 @@ SIMULATED (
     void, shard_turn_end, struct shard *core, uint64_t now_ms, uint64_t wall_median_ms, struct shard_effects *effects)
 {
     shard_turn_end (core, now_ms, wall_median_ms, effects);
-    if (effects->fatal)
+    if (effects->fatal || node_running ()->is_given_up)
         return;
     struct os_process *owner = os_heap_use (NULL);
     struct meter own_meter = meter;

@@ -146,6 +146,8 @@ static void polls (struct os_process *process)
     struct fleet_node *node = process->user;
     void (*visit) (struct fleet_node * node) = node->visit;
     node->visit = NULL;
+    if (node->engine != NULL)
+        observer_check_forwarding (node);
     if (visit != NULL)
         visit (node);
 }

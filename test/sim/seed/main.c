@@ -17,7 +17,7 @@
 struct command {
     struct sim_options options;
     uint64_t seeds;
-    bool has_families, any, stats, once, draw, help;
+    bool has_families, any, lasting, stats, once, draw, help;
 };
 
 static const char usage[] = "usage: maitred_sim --seed N [--seeds COUNT] [--duration MS] [--families HEX]\n"
@@ -25,11 +25,12 @@ static const char usage[] = "usage: maitred_sim --seed N [--seeds COUNT] [--dura
                             "\n"
                             "  --services      simulate whole nodes instead of Raft alone\n"
                             "  --any           let each seed choose between the two\n"
+                            "  --lasting       whole nodes, and faults that stay, in every seed\n"
                             "  --archive       with --services: an archiver reads the logs\n"
                             "  --seed N        the first seed (0 to 999999999999999999)\n"
                             "  --seeds COUNT   the number of seeds (1 to 1000000000000)\n"
                             "  --duration MS   how long faults are injected (1 to 86400000, default: 8000)\n"
-                            "  --families HEX  exactly these families of faults (0 to 7fffffffff)\n"
+                            "  --families HEX  exactly these families of faults (0 to 1ffffffffff)\n"
                             "  --trace         print every step\n"
                             "  --stats         print one line of JSON for each seed\n"
                             "  --draw          print only what each seed chooses\n"
@@ -116,8 +117,11 @@ static int run_seeds (struct command *command)
     for (uint64_t i = 0; i < command->seeds; i++, options->seed++) {
         if (command->any)
             options->services = sim_random_next (&(uint64_t){options->seed ^ 0x5eed}) % 4 != 0;
+        options->services = options->services || command->lasting;
         if (!command->has_families)
             options->families = sim_families_draw (options->seed, options->services);
+        if (command->lasting)
+            options->families = sim_families_lasting (options->families);
         int status = command->draw ? 0 : run_seed (command, result);
         if (status != 0)
             return status;
@@ -139,8 +143,9 @@ static bool take_flag (struct command *command, const char *option)
         const char *name;
         bool *value;
     } flags[] = {{"--trace", &command->options.trace}, {"--services", &command->options.services},
-        {"--archive", &command->options.archive}, {"--any", &command->any}, {"--stats", &command->stats},
-        {"--once", &command->once}, {"--draw", &command->draw}, {"--help", &command->help}};
+        {"--archive", &command->options.archive}, {"--any", &command->any}, {"--lasting", &command->lasting},
+        {"--stats", &command->stats}, {"--once", &command->once}, {"--draw", &command->draw},
+        {"--help", &command->help}};
     for (size_t i = 0; i < SIM_COUNT (flags); i++)
         if (strcmp (option, flags[i].name) == 0)
             return *flags[i].value = true;

@@ -1,6 +1,9 @@
 #include "test/sim/seed/stages.h"
 
+#include "test/sim/seed/liveness.h"
+#include "test/sim/seed/mechanisms.h"
 #include "test/sim/workload/operator.h"
+#include "test/sim/workload/probe.h"
 #include "test/sim/workload/sim_work.h"
 #include "node/engine/engine_internal.h"
 #include "test/sim/zeromq/network.h"
@@ -86,6 +89,66 @@ static void require_calm (void)
     }
 }
 
+static bool is_member (const struct fleet_node *node)
+{
+    return node->engine != NULL && placement_member_state (history_placement (), node->number) < STANDING_LEAVING;
+}
+
+static bool seems_alive (const struct fleet_node *to, const struct fleet_node *node)
+{
+    const struct gossip_member *member = gossip_member_by_node (to->engine->membership.gossip, node->number);
+    return member != NULL && member->state == GOSSIP_ALIVE;
+}
+
+static const char *wrong_hint (const struct fleet_node *node)
+{
+    FOR_EACH_NODE (other)
+        if (is_member (other) && !seems_alive (node, other))
+            return "takes a running node for dead";
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
+        uint32_t leader = history_leader (shard) != NULL ? history_leader (shard)->node->number : 0;
+        if (route_map_shard (&node->engine->core.map, shard)->leader_node != leader)
+            return "has a wrong leader in its map";
+        if (!sim_has (SIM_MANY_SHARDS) && gossip_hint_node (node->engine->membership.gossip, shard, NULL) != leader)
+            return "has not heard of a leader by gossip";
+    }
+    return NULL;
+}
+
+/* A wrong hint costs only time, so no client would notice it. */
+static void require_hints (void)
+{
+    uint64_t since_us = simulation.now_us;
+    FOR_EACH_NODE (node)
+        for (; is_member (node) && wrong_hint (node) != NULL; os_run_for (100 * SIM_MS))
+            if (simulation.now_us > since_us + RECOVERY_US)
+                sim_fail ("node %u %s", node->number, wrong_hint (node));
+}
+
+static void require_suspicion (const struct fleet_node *failed)
+{
+    uint64_t since_us = simulation.now_us;
+    FOR_EACH_NODE (node)
+        for (; node != failed && is_member (node) && seems_alive (node, failed); os_run_for (100 * SIM_MS))
+            if (simulation.now_us > since_us + fleet_stretch (READY_US))
+                sim_fail ("node %u has failed, and node %u does not suspect it", failed->number, node->number);
+}
+
+/* In a cluster that has grown to two, the second node has no vote, so the first needs nothing from it. */
+static void require_progress_without_learner (void)
+{
+    const struct raft_configuration *members = &history_of (0)->members;
+    if (members->count != 2 || !fleet.nodes[2].joined || history_leader (0) == NULL)
+        return;
+    struct fleet_node *second =
+        &fleet.nodes[members->members[members->members[0].node == history_leader (0)->node->number].node];
+    second->held_down = true;
+    node_kill (second);
+    operator_run (operator_require_writes);
+    faults_heal ();
+    await_health (LAG_ENTRIES);
+}
+
 /* The manual asks for an election timeout of ten round trips. Here, all connections are made anew over such links. */
 static void require_slow_links_to_work (void)
 {
@@ -137,6 +200,8 @@ static void fail_one_node (struct fleet_node *node)
     os_run_for (sim_between (1, fleet.limits.flush_bytes != 0 ? 8 : 2) * SIM_SECOND);
     workload_pause (true);
     operator_run (operator_require_writes);
+    if (kind <= SILENT)
+        require_suspicion (node);
     faults_heal ();
     for (; kind == KILLED && !node->ready && fleet.replace_after_s == 0; os_run_for (10 * SIM_MS))
         if (simulation.now_us > node->started_us + fleet_stretch (READY_US))
@@ -170,13 +235,18 @@ static void compare_rows (struct fleet_node *node)
     }
 }
 
-void fleet_verify (void)
+static void recount (void)
 {
     char drift[300];
-    workload_verify ();
     for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
         if (!machine_check (&history_of (shard)->services, history_state (shard), drift, sizeof drift))
             sim_fail ("shard %u: %s", shard, drift);
+}
+
+void fleet_verify (void)
+{
+    workload_verify ();
+    recount ();
     FOR_EACH_NODE (node)
         for (node->visit = compare_rows; node->visit != NULL && node->engine != NULL;)
             os_run_for (10 * SIM_MS);
@@ -195,22 +265,47 @@ static void stop_all (void)
     }
 }
 
+/* Tiny limits make every call wait. Other seeds must have their faults while the cluster is being founded. */
+static bool suits_mechanisms (void)
+{
+    return (simulation.options.seed % 4 == 1 || fleet.always_busy) && fleet.nodes_count >= 3 &&
+           fleet.replication >= 3 && !sim_has (SIM_ALL_CALLS | SIM_UPGRADE | SIM_MANY_SHARDS) && !fleet.small_queues &&
+           !fleet.small_entries && !fleet.small_budgets && fleet.replace_after_s == 0;
+}
+
+static void await_founding (void)
+{
+    do /* from five nodes on, the system shard first gets more replicas */
+        os_run_for (SIM_SECOND);
+    while (history_of (0)->members.count < (fleet.nodes_count >= 5 ? 5 : 3) && simulation.now_us < RECOVERY_US);
+    await_health (LAG_ENTRIES);
+    operator_run (probe_found);
+}
+
 void fleet_run (void)
 {
     fleet_draw ();
     fleet_found ();
+    if (sim_has (SIM_LASTING) || suits_mechanisms ())
+        await_founding ();
+    if (suits_mechanisms ())
+        mechanisms_run ();
     workload_start ();
     if (sim_chance (2))
         os_run_for (SIM_SECOND);
     faults_begin ();
     operator_start ();
-    os_run_for (simulation.options.duration_ms * SIM_MS);
+    os_run_for (simulation.options.duration_ms * SIM_MS / (sim_has (SIM_LASTING) ? sim_between (2, 8) : 1));
+    if (sim_has (SIM_LASTING))
+        liveness_run ();
     faults_heal ();
     fleet_recover ();
     if (fleet.election_timeout_ms != ELECTION_TIMEOUT_MS_DEFAULT)
         require_slow_links_to_work ();
     require_calm ();
     require_rest ();
+    require_hints ();
+    require_progress_without_learner ();
     /* Damage that nobody has met yet would be a second failure. */
     if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL)
         fail_one_node (fleet.victim != 0 && !fleet.nodes[fleet.victim].retired
@@ -219,5 +314,11 @@ void fleet_run (void)
     fleet_verify ();
     if (sim_has (SIM_BACKUP))
         operator_run (operator_restore);
+    if (sim_has (SIM_RECOVERY) && health_fewest_voters () >= 3) {
+        require_calm ();
+        await_health (LAG_ENTRIES);
+        operator_run (operator_recover);
+        recount ();
+    }
     stop_all ();
 }

@@ -20,6 +20,8 @@ struct sent {
     struct bytes body;
     uint32_t commits;
     struct sent *earlier;
+    bool is_nodes_own;
+    const struct calls_call *cause; /* of a node's call, as calls_world has it */
 };
 
 static struct calls_world *world;
@@ -48,16 +50,57 @@ static void committed (uint32_t shard, const struct committed_entry *entry)
     struct sent *sent = find_sent (&header);
     struct calls_person caller = {"", actor_principal (&header.actor)}; /* its roles may have changed */
     struct calls_call call = sent != NULL ? sent->call : (struct calls_call){0};
-    call.caller = &caller;
+    call.caller = sent != NULL && sent->is_nodes_own ? &calls_node : &caller;
     call.proved = true;
     world->shards[shard].config = history_services (shard);
     world->now_ms = history_of (shard)->log_time_ms;
-    calls_follow (&world->shards[shard], entry, sent != NULL ? &call : NULL, header.has_method && sent == NULL);
+    calls_follow (&world->shards[shard], entry, sent != NULL ? &call : NULL,
+        sent == NULL         ? NULL
+        : sent->is_nodes_own ? sent->cause
+                             : &call);
     if (sent != NULL)
         sent->commits++;
 }
 
 /* ---- sending */
+
+static void add_sent (const struct calls_call *call, struct bytes body)
+{
+    const struct codec_type *type = call->method->request;
+    struct arena arena;
+    size_t size = type->size + sim_min (type->arena_max, 512 * body.len) + 64;
+    latest = sim_copy (
+        &(struct sent){*call, bytes_of (sim_copy (body.data, body.len), body.len), .earlier = latest}, sizeof *latest);
+    arena_init (&arena, malloc (size), size);
+    latest->call.request = arena_alloc (&arena, type->size);
+    enum status status = codec_decode (type, latest->body, CODEC_STRICT, &arena, latest->call.request, NULL);
+    maitre_assert (status == STATUS_OK);
+}
+
+/* A prepare acts for its client's call, and other steps of bookings and payments for nobody. */
+static const struct calls_call *cause_of (const struct sent *own)
+{
+    const struct txn_prepare_request *prepare = own->call.request;
+    const char *name = own->call.method->name;
+    for (const struct sent *sent = latest; sent != NULL && own->call.method->number == METHOD_NUMBER_TXN_PREPARE;
+         sent = sent->earlier)
+        if (!sent->is_nodes_own && id_equal (&sent->call.request_id, &prepare->request_id))
+            return &sent->call;
+    return strncmp (name, "txn.", strlen ("txn.")) == 0 || strncmp (name, "pay.", strlen ("pay.")) == 0 ? NULL
+                                                                                                        : &own->call;
+}
+
+/* A write of a node or an operator, so that the checks know its request too. */
+static void arrived (const struct shard_call *call)
+{
+    if (call->method->class == METHOD_LOCAL ||
+        find_sent (&(struct log_entry){.method = call->method->number, .request_id = call->request_id}) != NULL)
+        return;
+    add_sent (&(struct calls_call){.method = call->method, .caller = &calls_node, .request_id = call->request_id},
+        call->body);
+    latest->is_nodes_own = shard_is_nodes_own (&call->principal);
+    latest->cause = cause_of (latest);
+}
 
 static struct sent *keep (const struct calls_call *call)
 {
@@ -65,16 +108,10 @@ static struct sent *keep (const struct calls_call *call)
     const struct method *method = call->method;
     size_t len;
     uint32_t hash = 0;
-    struct arena arena;
     if (codec_encode (method->request, call->request, body, sizeof body, &len) != STATUS_OK ||
         (method->route != ROUTE_NONE && method_routing_hash (method, call->request, &hash) != STATUS_OK))
         return NULL;
-    size_t size = method->request->size + sim_min (method->request->arena_max, 512 * len) + 64;
-    latest = sim_copy (&(struct sent){*call, bytes_of (sim_copy (body, len), len), .earlier = latest}, sizeof *latest);
-    arena_init (&arena, malloc (size), size);
-    latest->call.request = arena_alloc (&arena, method->request->size);
-    enum status status = codec_decode (method->request, latest->body, CODEC_STRICT, &arena, latest->call.request, NULL);
-    maitre_assert (status == STATUS_OK);
+    add_sent (call, bytes_of (body, len));
     uint32_t shard = method->class == METHOD_SYSTEM_WRITE ? 0 : placement_shard (hash, CALLS_SHARDS);
     latest->call.request_id = id_make (history_time_ms (shard), hash, sim_random_next (&simulation.random));
     observer_note_caller (id_time_ms (&latest->call.request_id));
@@ -202,6 +239,7 @@ void all_calls_start (void)
     calls_position.fail = fail;
     calls_world_reset (world, simulation.options.seed);
     history_on_commit = committed;
+    history_on_call = arrived;
     operator_run (populate);
 }
 

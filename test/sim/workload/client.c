@@ -127,6 +127,7 @@ const void *sim_client_call (
     if (codec_encode (method->request, request, body, sizeof body, &len) != STATUS_OK)
         sim_fail ("a request of %s does not encode", method->name);
     options.node = node;
+    options.deadline_ms = self->deadline_ms;
     options.attempts_max = node != 0 && simulation.chaos ? 2 : 0;
     maitre_reply_destroy (&self->reply);
     enum maitre_status status =

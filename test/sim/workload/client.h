@@ -19,6 +19,7 @@ struct sim_client {
     struct maitre_reply *reply; /* of its last blocking call, with which the next two end */
     struct sim_answer answer;
     void *value;
+    uint32_t deadline_ms; /* of its blocking calls; 0: the usual one */
 };
 
 void sim_client_open (struct sim_client *self);

@@ -20,8 +20,12 @@ void operator_change_members (struct sim_client *client);
 void operator_replace_lost (struct sim_client *client, struct fleet_node *node);
 void operator_change_keys (struct sim_client *client);
 
+/* ---- operator_recovery.c. Pre: the cluster is healthy, and no other client will check anything again. */
+void operator_recover (struct sim_client *client);
+
 /* ---- operator_backup.c */
 void operator_read_snapshot (struct sim_client *client);
+void operator_require_backup (struct sim_client *client); /* of the shards in use */
 void operator_archive (struct sim_client *client);
 /* Makes a backup of the committed rows, and restores it to a data folder on another machine. */
 void operator_restore (struct sim_client *client);

@@ -116,6 +116,21 @@ void operator_archive (struct sim_client *client)
 
 /* ---- a whole backup */
 
+static void require_image (struct sim_client *client, struct backup_image *image, struct buffer *data)
+{
+    for (uint64_t since_us = simulation.now_us; !read_image (client, image, data); os_sleep (200 * SIM_MS))
+        if (simulation.now_us > since_us + BACKUP_US)
+            sim_fail ("shard %" PRIu64 " cannot be backed up", image->shard);
+}
+
+void operator_require_backup (struct sim_client *client)
+{
+    struct buffer data = {0};
+    for (uint32_t shard = 0; shard <= fleet.busy_shards; shard++)
+        require_image (client, &(struct backup_image){.shard = shard}, &data);
+    buffer_close (&data);
+}
+
 static void make_backup (struct sim_client *client)
 {
     struct backup_manifest manifest = {.cluster = id_make (1, 1, 1),
@@ -128,9 +143,7 @@ static void make_backup (struct sim_client *client)
     bool written = backup_writer_new (BACKUP_FOLDER, fleet.shards_count - 1, NULL, &writer, &error) == STATUS_OK;
     for (uint32_t shard = 0; shard < fleet.shards_count && written; shard++) {
         struct backup_image image = {.shard = shard};
-        for (uint64_t since_us = simulation.now_us; !read_image (client, &image, &data); os_sleep (200 * SIM_MS))
-            if (simulation.now_us > since_us + BACKUP_US)
-                sim_fail ("shard %u cannot be backed up", shard);
+        require_image (client, &image, &data);
         written = backup_writer_begin (writer, &image, &error) == STATUS_OK &&
                   backup_writer_add (writer, bytes_of (data.data, data.len), &error) == STATUS_OK &&
                   backup_writer_end (writer, &error) == STATUS_OK;

@@ -7,7 +7,6 @@
 #include "node/engine/engine_internal.h"
 
 #define INVITATION_MS 86400000
-#define SETTLED_US (3 * SIM_SECOND) /* no earlier call is on its way any more */
 
 static void copy_text (char *to, size_t size, struct bytes from)
 {
@@ -132,28 +131,6 @@ void operator_replace_lost (struct sim_client *client, struct fleet_node *node)
     fleet.changing = false;
 }
 
-/* A node that misses the new keys of all others is locked out. So the manual asks for one node at a time, with all up. */
-static bool may_renew_key (uint64_t number)
-{
-    static uint64_t last, last_us;
-    uint32_t members = 0;
-    uint64_t record = 0;
-    bool settled = simulation.now_us > last_us + SETTLED_US;
-    FOR_EACH_NODE (node) {
-        const struct keyring_state *keys = node->engine != NULL ? &node->engine->membership.keyring : NULL;
-        members += history_placement ()->members_count == 0 ||
-                   placement_member_state (history_placement (), node->number) == STANDING_MEMBER;
-        settled = settled && keys != NULL && keys->next.public_text[0] == '\0' &&
-                  (node->number == 1 || keys->record.number == record);
-        record = settled ? keys->record.number : 0;
-    }
-    if (members < 3 || (last != 0 && last != number && !settled))
-        return false;
-    last = number;
-    last_us = simulation.now_us;
-    return true;
-}
-
 void operator_change_keys (struct sim_client *client)
 {
     const struct keyring_reply *known =
@@ -161,12 +138,10 @@ void operator_change_keys (struct sim_client *client)
     struct change_keys_request request = {
         .word = sim_between (KEY_WORD_FORBID, KEY_WORD_END_SECRET), .node = fleet_any_node ()->number};
     request.secret = known != NULL && known->has_keyring ? known->keyring.secret + 1 : 2;
-    if (request.word == KEY_WORD_RENEW_KEY && !sim_chance (3)) /* again, before the last time is over */
+    if (request.word == KEY_WORD_RENEW_KEY && sim_chance (3)) /* again, before the last time is over */
         request.node = 1 + simulation.options.seed % simulation.counts.nodes;
     request.has_secret = request.word == KEY_WORD_RENEW_SECRET;
     request.has_node = request.word <= KEY_WORD_RENEW_KEY;
-    if (request.word == KEY_WORD_RENEW_KEY && !may_renew_key (request.node))
-        return;
     if (request.word != KEY_WORD_FORBID) {
         sim_client_call (client, METHOD_NUMBER_CLUSTER_CHANGE_KEYS, &request, 0, NULL);
         return;

@@ -6,6 +6,7 @@
 #include "test/sim/workload/searches.h"
 
 #define CLIENTS_MAX 6
+#define SEARCHERS 3
 
 static bool paused;
 
@@ -20,12 +21,21 @@ static void answered (
     work_answered ((uintptr_t) attempt, &answer);
 }
 
+/* Some reads carry the request id of the latest write, as the gateway's do, whether or not they arrive with it. */
+static const struct id *request_id_for (const struct work_request *request)
+{
+    static struct id latest[FLEET_SHARDS_MAX];
+    if (!work_is_read (request->act))
+        latest[request->shard] = request->id;
+    return work_method (request->act)->class == METHOD_READ && sim_chance (2) ? &latest[request->shard] : &request->id;
+}
+
 uint64_t workload_send (struct sim_client *client, size_t place, uint32_t node)
 {
     uint64_t attempt = work_attempt_new (place), call = 0;
     struct bytes body = work_attempt_body (attempt);
     const struct work_request *request = &work_of ()->requests[place - 1];
-    struct maitre_call_options options = sim_client_options (&request->who, &request->id);
+    struct maitre_call_options options = sim_client_options (&request->who, request_id_for (request));
     options.node = node;
     options.attempts_max = node != 0;
     if (maitre_start (client->handle, work_method (request->act)->name, (struct maitre_bytes){body.data, body.len},
@@ -69,7 +79,7 @@ void workload_start (void)
         all_calls_start ();
     for (uint64_t count = sim_between (1, CLIENTS_MAX); count > 0; count--)
         os_thread_new (fleet.clients, run_client, NULL);
-    if (simulation.options.seed % 3 == 0 && !sim_has (SIM_MANY_SHARDS))
+    for (int i = 0; i < SEARCHERS && simulation.options.seed % 3 == 0 && !sim_has (SIM_MANY_SHARDS); i++)
         os_thread_new (fleet.clients, searches_run, &paused);
 }
 
