@@ -571,3 +571,16 @@ END
   run -1 --separate-stderr bin/test/chaos/chaos_nemesis scenario run test.chaos --json
   matches 'unchecked: *no failpoint*0.5.0 or later' "$(finding 'the faults happen')"
 }
+
+@test "expectations about gossip follow the real nodes" {
+  scenario 9 <<'END'
+load 1 client, 20 calls/s
+at 1s stop 3 for 4s
+expect gossip says 3 is alive
+expect gossip says 3 has left
+expect gossip on 2 never says 3 has left
+END
+  matches 'passed: *' "$(finding 'gossip says 3 is alive')"
+  matches 'passed: *' "$(finding 'gossip says 3 has left')"
+  matches 'failed: at * node 2 said that node 3 is left' "$(finding 'gossip on 2')"
+}

@@ -167,3 +167,25 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
   same 'failed passed passed' "$(jq -r '[.expectations[:3][].result] | join(" ")' run/result.json)"
   matches '*acknowledged during the outage' "$(result expectations.0.detail)"
 }
+
+@test "a scenario expects what gossip says" {
+  local faults=("$SMALL" 'load 1 client, 10 calls/s' 'duration 20s' 'at 1s partition 3 from 1 2 for 15s')
+  simulate 0 "${faults[@]}" 'expect gossip says 3 is alive at 500ms' 'expect gossip says 3 is suspect' \
+    'expect gossip says 3 is dead at 15s' 'expect gossip on 1 never says 2 is dead'
+  simulate 9 "${faults[@]}" 'expect gossip never says 3 is dead' 'expect gossip says 2 is alive at 15s' 'expect gossip says 3 has left'
+  for i in 0 1 2; do same failed "$(result "expectations.$i.result")"; done
+  matches 'at 15.000 s, node 3 said that node 2 is *' "$(result expectations.1.detail)"
+  simulate 2 "${faults[@]}" 'expect gossip says 4 is dead'
+  simulate 2 "${faults[@]}" 'expect gossip says 3 is dead at 20s'
+}
+
+@test "the scenarios of lasting faults pass" {
+  for name in broken-link slow-disks full-disks; do
+    "$BIN/test/chaos/chaos_simulate" "$ROOT/client/chaos/scenarios/$name.chaos"
+  done
+}
+
+@test "a node with a slow disk refutes repeated suspicions without falling silent" {
+  simulate 0 "$SMALL" 'load 1 client, 10 calls/s' 'duration 60s' 'at 1s slow the disk of 1 by 2s' \
+    'at 15s partition 1 from 2 3 for 10s' 'at 40s partition 1 from 2 3 for 4s' 'expect gossip says 1 is alive at 47s'
+}

@@ -70,6 +70,8 @@ static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gatew
                                  "expect p99.9 under 50ms\n"
                                  "expect calls fail during the outage\n"
                                  "expect no failed writes\n"
+                                 "expect gossip says 3 is dead at 20s\n"
+                                 "expect gossip on 1 never says 2 has left\n"
                                  "expect at least 9 writes\n"
                                  "expect the command succeeds\n";
 

@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <sys/types.h>
 
+#include "client/chaos/history/opinions.h"
 #include "client/chaos/proxy/proxy.h"
 #include "client/chaos/script/script.h"
 #include "client/chaos/preload/preload_chaos.h"
@@ -145,6 +146,7 @@ struct nemesis {
     uint32_t chosen;                  /* the node whose disk a wipe must take; 0: it draws one */
     struct script schedule;           /* the faults so far, counted from zero_ms */
     uint64_t zero_ms;
+    struct opinions opinions;
     uint64_t faults_from_ms, faults_to_ms; /* the beginning of the first fault, and the end of the last */
     struct nemesis_shard shards[NEMESIS_SHARDS_MAX + 1];
     bool (*tick) (void *user); /* called by nemesis_tick, or NULL. False: the time for faults is over */

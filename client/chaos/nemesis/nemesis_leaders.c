@@ -1,7 +1,8 @@
-/* Follows the changes of leader, and pauses at failpoints, in the nodes' logs. Unlike a client, the logs
+/* Follows the changes of leader and of gossip, and pauses at failpoints, in the nodes' logs. Unlike a client, the logs
  * are not affected by network faults.
  */
 #include <string.h>
+#include <strings.h>
 
 #include "client/chaos/nemesis/nemesis.h"
 
@@ -22,12 +23,25 @@ static void set_leader (struct nemesis *run, uint32_t shard, uint32_t leader)
     fclose (file);
 }
 
+static void read_member (struct nemesis *run, uint32_t observer, const char *line)
+{
+    const char *field = strstr (line, "\"state\":");
+    char name[16];
+    if (field == NULL || sscanf (field, "\"state\":\"%15[A-Z]", name) != 1)
+        return;
+    for (enum script_member_state state = SCRIPT_ALIVE; state < SCRIPT_MEMBER_STATES; state++)
+        if (strcasecmp (name, script_member_state_names[state]) == 0)
+            opinions_note (&run->opinions, observer, (uint32_t) nemesis_json_number (line, "peer"), state);
+}
+
 static void read_line (char *line, void *user)
 {
     const struct reading *reading = user;
     struct nemesis *run = reading->run;
     if (sscanf (line, "maitred: failpoint %63[^:]", run->nodes[reading->node].failpoint) == 1)
         return;
+    if (strstr (line, "\"event\":\"member\"") != NULL)
+        read_member (run, reading->node, line);
     if (strstr (line, "\"event\":\"leader\"") == NULL)
         return;
     uint64_t number = nemesis_json_number (line, "shard"), leader = nemesis_json_number (line, "leader");
@@ -56,6 +70,8 @@ void nemesis_leaders_watch (struct nemesis *run)
         for (uint32_t shard = 0; ended && shard <= run->options.shards; shard++)
             if (run->shards[shard].leader == node)
                 set_leader (run, shard, 0);
+        if (ended)
+            memset (run->opinions.states[node], 0, sizeof run->opinions.states[node]);
         snprintf (name, sizeof name, "node-%u.log", node);
         if (nemesis_path (path, run->cluster, name))
             nemesis_tail (path, &offsets[node], read_line, &(struct reading){run, node});

@@ -198,15 +198,19 @@ static void find_gap (const struct runner *runner, struct runner_finding *findin
         (count_t) tally->calls, (double) gap_ns / 1e6, seconds (runner, tally->gap_from_ns));
 }
 
-static void find_timing (const struct runner *runner, struct runner_finding *finding, struct timings_verdict verdict)
+static void conclude (struct runner_finding *finding, struct timings_verdict verdict)
 {
-    if (!has_seen (runner, finding, runner->tally.calls, "no call"))
-        return;
     finding->result = verdict.result == TIMINGS_PASSED ? RUNNER_PASSED : RUNNER_FAILED;
     if (verdict.result == TIMINGS_NOTHING_TO_JUDGE)
         nothing_to_judge (finding, verdict.detail);
     else
         describe (finding, "%s", verdict.detail);
+}
+
+static void find_timing (const struct runner *runner, struct runner_finding *finding, struct timings_verdict verdict)
+{
+    if (has_seen (runner, finding, runner->tally.calls, "no call"))
+        conclude (finding, verdict);
 }
 
 static void find_failed_writes (const struct runner *runner, struct runner_finding *finding)
@@ -372,6 +376,9 @@ static void find_expected (struct runner *runner, uint32_t index)
     case SCRIPT_CALLS_FAIL:
         find_timing (runner, finding, timings_check_outages (&runner->timings));
         break;
+    case SCRIPT_GOSSIP:
+        conclude (finding, opinions_check (&runner->nemesis.opinions, index));
+        break;
     case SCRIPT_NO_FAILED_WRITES:
         find_failed_writes (runner, finding);
         break;
@@ -387,14 +394,11 @@ static void find_expected (struct runner *runner, uint32_t index)
 void runner_find (struct runner *runner)
 {
     const struct script *script = runner->script;
-    bool expected[SCRIPT_COMMAND_SUCCEEDS + 1] = {false};
-    for (uint32_t i = 0; i < script->expectations_count; i++) {
-        expected[script->expectations[i].kind] = true;
+    for (uint32_t i = 0; i < script->expectations_count; i++)
         find_expected (runner, i);
-    }
-    if (runner->main != NULL && !expected[SCRIPT_COMMAND_SUCCEEDS])
+    if (runner->main != NULL && !script_expects (script, SCRIPT_COMMAND_SUCCEEDS))
         find_exit (runner, add (runner, KIND_COMMAND, 0, "the command succeeds"), runner->main);
-    if (runner->main != NULL && !expected[SCRIPT_NOTHING_LOST]) {
+    if (runner->main != NULL && !script_expects (script, SCRIPT_NOTHING_LOST)) {
         struct runner_finding *finding = add (runner, KIND_WRITES, 0, "the command's writes are kept");
         finding->optional = true;
         find_command_writes (runner, finding);
@@ -403,7 +407,7 @@ void runner_find (struct runner *runner)
         if (script->commands[i].kind == SCRIPT_CHECK)
             find_exit (runner, add (runner, KIND_CHECK + i, script->commands[i].line, "the check succeeds"),
                 &runner->commands[i]);
-    if (script->clients > 0 && (runner->main != NULL || !expected[SCRIPT_NOTHING_LOST]))
+    if (script->clients > 0 && (runner->main != NULL || !script_expects (script, SCRIPT_NOTHING_LOST)))
         find_history (runner, add (runner, KIND_HISTORY, 0, "the built-in load sees consistent data"));
     find_cluster (runner, add (runner, KIND_CLUSTER, 0, "the cluster recovers"));
     if (script->steps_count > 0 || script->random_families != 0)

@@ -227,11 +227,21 @@ static void count_writes (struct runner *runner)
         runner->main != NULL ? runner->calls : runner->nemesis.history, &runner->tally_offset, count_line, runner);
 }
 
+static void sample_gossip (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    uint32_t running = 0;
+    for (uint32_t node = 1; node <= run->options.nodes; node++)
+        running |= run->nodes[node].state == NODE_RUNNING ? 1U << node : 0;
+    opinions_sample (&run->opinions, runner->script, running, nemesis_now_ms () - run->zero_ms);
+}
+
 static bool tick (void *user)
 {
     struct runner *runner = user;
     const struct script *script = runner->script;
     bool runs_once = runner->main != NULL && runner->main->line->kind == SCRIPT_RUN;
+    sample_gossip (runner);
     if (runner->main != NULL && runner_command_done (runner->main)) {
         runner->end_reason = "the command ended";
         return false;
@@ -271,6 +281,7 @@ static bool inject_faults (struct runner *runner)
     runner->tally.from_ns = run->zero_ms * 1000000;
     runner->limit_ms = time_limit_ms (runner->script);
     runner->end_reason = "the run ended";
+    memset (run->opinions.passed, 0, sizeof run->opinions.passed);
     run->tick = tick;
     run->tick_user = runner;
     if (runner->main != NULL && !runner_command_start (runner, runner->main))

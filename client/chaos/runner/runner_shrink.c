@@ -27,7 +27,8 @@ static void shorten (struct script *script)
     if (script->steps_count == 0 && script->duration_ms == 0 && script_main_command (script) == NULL)
         script->duration_ms = AFTER_LAST_FAULT_MS;
     for (uint32_t i = 0; i < script->expectations_count; i++)
-        if (script->expectations[i].kind == SCRIPT_WRITES_AT_LEAST || script->expectations[i].kind == SCRIPT_LATENCY)
+        if (script->expectations[i].kind == SCRIPT_WRITES_AT_LEAST || script->expectations[i].kind == SCRIPT_LATENCY ||
+            script->expectations[i].kind == SCRIPT_GOSSIP)
             return;
     for (uint32_t i = 0; i < script->commands_count; i++)
         if (script->commands[i].kind == SCRIPT_RUN || script->commands[i].kind == SCRIPT_CHECK)

@@ -8,6 +8,7 @@ const char *const script_family_names[SCRIPT_FAMILIES] = {"kill", "pause", "part
     "reset", "clock", "diskfull", "fsync", "slowdisk", "bitflip", "power", "wipe", "stale", "heldlock", "badread",
     "copy", "sleep", "join", "readdress", "resize"};
 
+const char *const script_member_state_names[SCRIPT_MEMBER_STATES] = {"unknown", "alive", "suspect", "dead", "left"};
 const char *const script_joint_step_names[SCRIPT_JOINT_STEPS] = {
     "before the prepare", "after the prepare", "after the decision"};
 

@@ -119,7 +119,25 @@ enum script_expectation_kind {
     SCRIPT_NO_DUPLICATES,
     SCRIPT_LATENCY, /* limit: milliseconds */
     SCRIPT_CALLS_FAIL,
-    SCRIPT_COMMAND_SUCCEEDS
+    SCRIPT_COMMAND_SUCCEEDS,
+    SCRIPT_GOSSIP /* limit: the time in milliseconds; 0: any */
+};
+
+/* With the numbers of enum gossip_state. */
+enum script_member_state {
+    SCRIPT_UNKNOWN,
+    SCRIPT_ALIVE,
+    SCRIPT_SUSPECT,
+    SCRIPT_DEAD,
+    SCRIPT_LEFT,
+    SCRIPT_MEMBER_STATES
+};
+extern const char *const script_member_state_names[SCRIPT_MEMBER_STATES];
+
+struct script_gossip {
+    uint32_t node, observer; /* observer 0: every other running node */
+    enum script_member_state state;
+    bool never;
 };
 
 struct script_expectation {
@@ -127,6 +145,7 @@ struct script_expectation {
     enum script_expectation_kind kind;
     uint64_t limit;
     uint32_t percentile_ppm; /* of SCRIPT_LATENCY: 990000 for p99 */
+    struct script_gossip gossip;
 };
 
 enum script_command_kind {

@@ -153,6 +153,31 @@ static bool parse_random (struct script_words *words, struct script *script)
     return true;
 }
 
+static bool parse_node (struct script_words *words, uint32_t *node)
+{
+    uint64_t number = 0;
+    (void) script_take (words, "node");
+    bool parsed = script_number (words, "a node", 1, SCRIPT_NODES_MAX, &number);
+    *node = (uint32_t) number;
+    return parsed;
+}
+
+static bool parse_gossip (struct script_words *words, struct script_gossip *gossip, uint64_t *at_ms)
+{
+    if (script_take (words, "on") && !parse_node (words, &gossip->observer))
+        return false;
+    gossip->never = script_take (words, "never");
+    if (!script_need (words, "says") || !parse_node (words, &gossip->node) ||
+        !(script_take (words, "has") || script_need (words, "is")))
+        return false;
+    if (gossip->observer == gossip->node)
+        return script_mistake (words, "a node always takes itself for alive: ask another one");
+    for (gossip->state = SCRIPT_ALIVE; gossip->state < SCRIPT_MEMBER_STATES; gossip->state++)
+        if (script_take (words, script_member_state_names[gossip->state]))
+            return gossip->never || !script_take (words, "at") || script_time_ms (words, false, at_ms);
+    return script_expected (words, "alive, suspect, dead or left");
+}
+
 static bool parse_expectation (struct script_words *words, struct script *script)
 {
     struct script_expectation expectation = {.line = words->line};
@@ -178,10 +203,14 @@ static bool parse_expectation (struct script_words *words, struct script *script
         expectation.kind = SCRIPT_CALLS_FAIL;
     } else if (script_take (words, "the command succeeds")) {
         expectation.kind = SCRIPT_COMMAND_SUCCEEDS;
+    } else if (script_take (words, "gossip")) {
+        expectation.kind = SCRIPT_GOSSIP;
+        parsed = parse_gossip (words, &expectation.gossip, &expectation.limit);
     } else {
-        return script_expected_phrase (words, "'nothing lost', 'no duplicates', 'no gap over TIME', "
-                                              "'p99 under TIME', 'calls fail during the outage', "
-                                              "'no failed writes', 'at least N writes' or 'the command succeeds'");
+        return script_expected_phrase (words,
+            "'nothing lost', 'no duplicates', 'no gap over TIME', "
+            "'p99 under TIME', 'calls fail during the outage', 'gossip says N is dead', "
+            "'no failed writes', 'at least N writes' or 'the command succeeds'");
     }
     if (script->expectations_count == SCRIPT_EXPECTATIONS_MAX)
         return script_mistake (words, "a scenario can have at most %d expectations", SCRIPT_EXPECTATIONS_MAX);
@@ -360,6 +389,15 @@ static bool has_outage (const struct script *script)
     return false;
 }
 
+static bool check_gossip (struct script_words *words, const struct script *script, uint32_t nodes,
+    const struct script_expectation *expectation)
+{
+    const struct script_target named = {.set = 1U << expectation->gossip.node | 1U << expectation->gossip.observer};
+    if (script->duration_ms != 0 && expectation->limit >= script->duration_ms)
+        return script_mistake (words, "this time is not within the scenario's duration");
+    return check_target (words, script, nodes, &named);
+}
+
 static bool check_script (struct script_words *words, const struct script *script, const uint32_t lines[SETTINGS])
 {
     bool has_command = script_main_command (script) != NULL;
@@ -371,6 +409,9 @@ static bool check_script (struct script_words *words, const struct script *scrip
             return false;
     for (uint32_t i = 0; i < script->expectations_count; i++) {
         words->line = script->expectations[i].line;
+        if (script->expectations[i].kind == SCRIPT_GOSSIP &&
+            !check_gossip (words, script, nodes, &script->expectations[i]))
+            return false;
         if (script->expectations[i].kind == SCRIPT_CALLS_FAIL && !has_outage (script))
             return script_mistake (words, "say which fault is meant: 'at 2s kill 1 2 for 8s as an outage'");
         if (script->expectations[i].kind == SCRIPT_COMMAND_SUCCEEDS && !has_command)

@@ -207,6 +207,17 @@ void script_write_step (const struct script_step *step, char out[SCRIPT_LINE_SIZ
         put (out, " as an outage");
 }
 
+static void put_gossip (char out[SCRIPT_LINE_SIZE], const struct script_gossip *gossip, uint64_t at_ms)
+{
+    if (gossip->observer != 0)
+        put (out, "on %u ", gossip->observer);
+    put (out, "%ssays %u %s %s%s", gossip->never ? "never " : "", gossip->node,
+        gossip->state == SCRIPT_LEFT ? "has" : "is", script_member_state_names[gossip->state],
+        at_ms != 0 ? " at " : "");
+    if (at_ms != 0)
+        put_time (out, (int64_t) at_ms * 1000);
+}
+
 void script_write_expectation (const struct script_expectation *expectation, char out[SCRIPT_LINE_SIZE])
 {
     static const char *const phrases[] = {[SCRIPT_NOTHING_LOST] = "nothing lost",
@@ -216,8 +227,11 @@ void script_write_expectation (const struct script_expectation *expectation, cha
         [SCRIPT_NO_DUPLICATES] = "no duplicates",
         [SCRIPT_LATENCY] = "p",
         [SCRIPT_CALLS_FAIL] = "calls fail during the outage",
-        [SCRIPT_COMMAND_SUCCEEDS] = "the command succeeds"};
+        [SCRIPT_COMMAND_SUCCEEDS] = "the command succeeds",
+        [SCRIPT_GOSSIP] = "gossip "};
     snprintf (out, SCRIPT_LINE_SIZE, "%s", phrases[expectation->kind]);
+    if (expectation->kind == SCRIPT_GOSSIP)
+        put_gossip (out, &expectation->gossip, expectation->limit);
     if (expectation->kind == SCRIPT_LATENCY)
         put_decimal (out, expectation->percentile_ppm, 10000, " under ");
     if (expectation->kind == SCRIPT_NO_GAP || expectation->kind == SCRIPT_LATENCY)

@@ -17,7 +17,7 @@
 #ifndef MAITRED_TEST_SIM_SCENARIO_H
 #define MAITRED_TEST_SIM_SCENARIO_H
 
-#include "client/chaos/history/timings.h"
+#include "client/chaos/history/opinions.h"
 #include "client/chaos/script/script.h"
 #include "test/sim/workload/sim_work.h"
 
@@ -64,6 +64,7 @@ struct scenario {
     uint64_t answered, failed;     /* writes */
     uint64_t gap_began_us, gap_us; /* the longest */
     struct timings timings;        /* of writes */
+    struct opinions opinions;
     FILE *journal, *leaders_file, *calls_file;
 };
 

@@ -2,6 +2,7 @@
  */
 #include <string.h>
 
+#include "node/engine/engine_internal.h"
 #include "test/sim/scenario/scenario.h"
 #include "test/sim/workload/operator.h"
 
@@ -145,6 +146,23 @@ static uint64_t planned_end_us (const struct scenario *self, uint64_t changed_us
     return end_us < latest_us ? end_us : latest_us;
 }
 
+static void sample_gossip (struct scenario *self)
+{
+    uint32_t running = 0;
+    FOR_EACH_NODE (observer) {
+        if (!node_is_awake (observer) || observer->engine == NULL)
+            continue;
+        running |= 1U << observer->number;
+        FOR_EACH_NODE (node) {
+            const struct gossip_member *member =
+                gossip_member_by_node (observer->engine->membership.gossip, node->number);
+            opinions_note (&self->opinions, observer->number, node->number,
+                member != NULL ? (enum script_member_state) member->state : SCRIPT_UNKNOWN);
+        }
+    }
+    opinions_sample (&self->opinions, &self->script, running, (simulation.now_us - self->zero_us) / SIM_MS);
+}
+
 static void run_steps (struct scenario *self)
 {
     uint64_t changed_us = simulation.now_us, duration_us = self->script.duration_ms * 1000;
@@ -157,6 +175,7 @@ static void run_steps (struct scenario *self)
             }
         scenario_faults_apply (self, false);
         tick (self);
+        sample_gossip (self);
     }
     for (uint32_t i = 0; i < self->script.steps_count; i++)
         if (self->steps[i].state == SCENARIO_ACTIVE)

@@ -181,6 +181,10 @@ static void check_expectation (
     case SCRIPT_CALLS_FAIL:
         conclude_timing (finding, timings_check_outages (&self->timings));
         break;
+    case SCRIPT_GOSSIP:
+        conclude_timing (
+            finding, opinions_check (&self->opinions, (uint32_t) (expectation - self->script.expectations)));
+        break;
     case SCRIPT_NO_FAILED_WRITES:
         conclude (finding, self->failed > 0 ? FAILED : PASSED, "%llu of %llu writes got no answer in time",
             (unsigned long long) self->failed, answered + self->failed);
