@@ -20,11 +20,13 @@ static void read_sale (struct resort *resort, struct things_sale *sale)
     sale->unit = 0;
     for (unsigned i = 0; i < THINGS && shown->has_assignments && shown->assignments->units_count > 0; i++)
         sale->unit |= bytes_equal (shown->assignments->units[0], bytes_text (things_names[i])) ? 1U << i : 0;
+    /* A former use outlasts a change of the set-up while another sale keeps it. The booking then shows those hours. */
+    bool has_lapsed = sale->has_lapsed && !(shown->has_hours && before.end == before.first);
     for (uint64_t at = sale->first; at < sale->end; at++)
-        sale->sold[at - sale->first] = before.offer == sale->offer && at >= before.first &&
-                                               at < (sale->has_lapsed ? before.end : before.booked_end)
-                                           ? before.sold[at - before.first]
-                                           : resort->uses[sale->offer];
+        sale->sold[at - sale->first] =
+            before.offer == sale->offer && at >= before.first && at < (has_lapsed ? before.end : before.booked_end)
+                ? before.sold[at - before.first]
+                : resort->uses[sale->offer];
 }
 
 static bool lasts (const struct things_sale *sale, uint64_t bucket, struct things_use use, uint64_t hour)
