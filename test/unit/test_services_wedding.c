@@ -211,6 +211,32 @@ static void test_wedding__an_approved_date_is_no_further_day_and_ends_with_a_wit
     assert_ok (world_move (w, &alice, &id, items, 1));
 }
 
+static void test_wedding__an_approved_date_counts_beside_a_band_that_was_not_asked (void **state)
+{
+    (void) state;
+    struct id id = book_wedding (), later = ask_both (TUESDAY + 1, &id);
+    struct reserve_item items[] = {{.offer = hall, .first = TUESDAY + 1}, {.offer = music, .first = TUESDAY + 1}};
+    assert_ok (approve (&host, &later, 0));
+    assert_ok (approve (&drummer, &later, 0));
+    assert_ok (world_resolve (w, CANCEL, &drummer, &id));
+    assert_refused (world_move (w, &alice, &id, items, 2), REFUSED, "NEEDS_APPROVAL");
+    assert_ok (PATCH (music, .has_clear = true, .clear = &BYTES_LITERAL ("policy"), .clear_count = 1));
+    assert_ok (world_move (w, &alice, &id, items, 2));
+}
+
+static void test_wedding__a_band_that_returns_to_a_hold_has_no_old_offer (void **state)
+{
+    (void) state;
+    struct id id = ask_both (TUESDAY, NULL);
+    struct reserve_item items[] = {{.offer = hall, .first = TUESDAY}, {.offer = music, .first = TUESDAY}};
+    assert_ok (approve (&drummer, &id, 2));
+    assert_ok (approve (&host, &id, 0));
+    assert_true (seen_by (&drummer, &id).has_answers);
+    assert_ok (world_move (w, &alice, &id, items, 1));
+    assert_ok (world_move (w, &admin, &id, items, 2));
+    assert_false (seen_by (&drummer, &id).has_answers);
+}
+
 static struct conversation_reply open_talk (const struct principal *who, const struct id *id, const struct id *provider)
 {
     struct conversation_reply reply;
@@ -320,6 +346,8 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (an_offered_price_outlasts_a_new_date),
+        TEST (a_band_that_returns_to_a_hold_has_no_old_offer),
+        TEST (an_approved_date_counts_beside_a_band_that_was_not_asked),
         TEST (terms_apply_to_a_higher_price_that_was_offered),
         TEST (an_approval_can_waive_the_fee_for_the_move),
         TEST (a_band_that_approves_joins_before_its_deposit),

@@ -25,7 +25,15 @@ static bool is_approved (struct service_call *call, const struct reservation *as
            asked->hold_expires_ms > call->time_ms;
 }
 
-/* Whether the move adds something in this shard, and only what was approved. */
+/* The items of a provider that has no share in the request are judged without it, in any shard. */
+static bool concerns (struct service_call *call, const struct reservation *asked, const struct id *offer)
+{
+    struct offer_head head;
+    return service_is_local (call, offer) && (call->rules < RULES_6 || !offer_head_load (call, offer, &head) ||
+                                                 reserve_items_at (call, asked, &head.provider) != 0);
+}
+
+/* Whether the move adds something that concerns the request, and only what was approved. */
 static bool covers (struct service_call *call, const struct reservation *asked, const struct reservation *old,
     const struct change_request_move *move)
 {
@@ -33,8 +41,9 @@ static bool covers (struct service_call *call, const struct reservation *asked, 
     size_t had = old->state <= RESERVE_STATE_CONFIRMED ? old->items_count : 0;
     for (size_t i = 0; i < move->count; i++) {
         const struct id *offer = &move->items[i].offer;
-        for (uint64_t bucket = move->items[i].first;
-             bucket < reserve_item_end (&move->items[i]) && service_is_local (call, offer); bucket++) {
+        if (!concerns (call, asked, offer))
+            continue;
+        for (uint64_t bucket = move->items[i].first; bucket < reserve_item_end (&move->items[i]); bucket++) {
             uint64_t added = amount_less (reserve_units_in (move->items, move->count, offer, bucket),
                 reserve_units_in (old->items, had, offer, bucket));
             if (added > reserve_units_in (asked->items, asked->items_count, offer, bucket))

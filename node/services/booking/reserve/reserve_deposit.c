@@ -95,8 +95,10 @@ static uint64_t prepayment (struct service_call *call, const struct reservation 
     booked.state = RESERVE_STATE_CONFIRMED;
     size_t count = reserve_payees (call, reservation, payees);
     for (size_t i = 0; i < count; i++) {
-        if (exempts_desk && (!reserve_pays_first (call, reservation, &payees[i]) ||
-                                reserve_answer_of (call->approved, &payees[i]).deposit_later))
+        if (exempts_desk &&
+            (!reserve_pays_first (call, reservation, &payees[i]) ||
+                (reserve_answer_of (call->approved, &payees[i]).deposit_later &&
+                    (call->rules < RULES_6 || reserve_items_at (call, call->approved, &payees[i]) != 0))))
             continue;
         bool adds = basket == NULL || adds_to (basket, &payees[i]);
         if (!reserve_has_prepaid_offer (call, reservation, &payees[i])) {

@@ -186,6 +186,20 @@ void joint_answer (struct service_call *call, struct reservation *record, const 
                     .reason = reason});
 }
 
+void joint_forget_answers (struct service_call *call, const struct reservation *old, struct reservation *moved)
+{
+    if (call->rules < RULES_6 || old->answers_count == 0 || old->state != RESERVE_STATE_HELD)
+        return;
+    const struct joint_providers were = joint_providers (call, old), are = joint_providers (call, moved);
+    moved->answers = service_alloc (call, old->answers_count * sizeof *moved->answers);
+    moved->answers_count = 0;
+    for (const struct provider_answer *answer = old->answers; answer < old->answers + old->answers_count; answer++)
+        if (answer->kind == ANSWER_KIND_WITHDREW || has_provider (were, &answer->provider) ||
+            !has_provider (are, &answer->provider))
+            moved->answers[moved->answers_count++] = *answer;
+    moved->has_answers = moved->answers_count > 0;
+}
+
 bool joint_has_offer (const struct reservation *record)
 {
     for (size_t i = 0; i < record->answers_count; i++)

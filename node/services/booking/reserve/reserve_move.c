@@ -294,6 +294,7 @@ static void move (struct service_call *call)
         return;
     bool cut = limit_hold (call, &old, basket, &moved);
     reserve_keep_note (call, &old, &moved);
+    joint_forget_answers (call, &old, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);
     if (!reserve_price_is_expected (call, &old, &moved, part.whole,
             request->has_expected_total_minor ? &request->expected_total_minor : NULL,

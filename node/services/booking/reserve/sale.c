@@ -147,6 +147,14 @@ static bool is_mostly_over (struct service_call *call, const struct sale *sale)
     return false;
 }
 
+static bool was_approved (const struct service_call *call, const struct id *offer)
+{
+    for (size_t i = 0; call->approved != NULL && i < call->approved->items_count; i++)
+        if (id_equal (&call->approved->items[i].offer, offer))
+            return true;
+    return false;
+}
+
 static enum rule broken_by_adding (struct service_call *call, const struct sale *sale)
 {
     const struct offer_head *head = sale->head;
@@ -169,7 +177,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_ORDER_ONLY;
     if (adds_sold_out (call, sale))
         return RULE_SOLD_OUT_TODAY;
-    if (head->approval && sale->kind != SALE_REQUEST && call->approved == NULL &&
+    if (head->approval && sale->kind != SALE_REQUEST && !was_approved (call, &head->offer) &&
         (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
     if (taken_state (call, head) != OFFER_STATE_OPEN)
