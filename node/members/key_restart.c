@@ -23,7 +23,9 @@ static bool knows_third_key (const struct membership *membership, uint32_t node,
     const struct core *core = membership->core;
     for (uint32_t third = 1; third <= core->config.nodes.node_count; third++) {
         const struct node_keys *row = keyring_node (&membership->keyring.record, third);
-        bool has_met = third < node || (!core->config.joined && third <= core->config.listed); /* or it joined later */
+        /* A node knows all members that joined before the last one it knows. Unless it knows this node, the new key
+         * takes nothing from it. */
+        bool has_met = third < node || third <= core->config.listed;
         if (third != node && has_met && !roster_is_down (membership, third) &&
             is_other_member (core, &core->config.nodes.nodes[third - 1]) &&
             (row == NULL || (!row->has_key && !row->has_next) || knows_record (membership, node, before)))

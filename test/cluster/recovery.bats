@@ -61,3 +61,16 @@ has_five_replicas() { [ "$(replicas_of --shard 0 | wc -w)" = 5 ] && ! maitre nod
   maitre node may-stop --wait 120
   maitre cluster reconcile
 }
+
+@test "a node that joined may change its key while the first node is away, if the shards can spare both" {
+  cluster_files 5 8 --replication 5
+  cluster up
+  cluster_use
+  cluster add
+  maitre node may-stop 1 --wait 120
+  cluster stop 1
+  until_true 20 has_problem node_down --node 6
+  maitre node rekey 6
+  cluster start 1
+  cluster wait
+}
