@@ -278,3 +278,13 @@ hotel() {
   for n in {1..9}; do echo "${guests[n % 3]},101,$(day "$n"),1"; done >>file.csv
   matches '*"Xy"*names*Number:*' "$(at_terminal reserve)"
 }
+
+@test "titles and sums stop no kind of file" {
+  hotel Twin,101
+  rows Status,Guest,Arrival,Nights,Total MARCH "ok,Al,$(day 1),2,200" ,,,2,200 APRIL "ok,Bo,$(day 40),1,100"
+  matches 'wrote 2 |*' "$(import reserve)"
+  rows Room,Type,Price Annex 201,Loft,90 202,Loft,90 'Total annex,,180'
+  matches 'wrote 1 |*rooms 201, 202' "$(import catalog)"
+  rows Name,Sleeps House Twin,2 Annex Loft,3 Total,5
+  matches 'wrote 2 |*for 3 people' "$(import catalog)"
+}

@@ -154,7 +154,31 @@ enum money_point cell_point (const struct job *job, const char *digits)
     return job->reads_thousands ? amount_point_of_thousands (digits) : job->point;
 }
 
+uint64_t cell_magnitude (const struct job *job, const char *text, const char *currency)
+{
+    struct amount amount;
+    uint64_t minor = 0;
+    if (amount_parse (text, &amount) &&
+        amount_minor (&amount, currency, cell_point (job, amount.digits), &minor) != MONEY_FINE)
+        amount_minor (
+            &amount, currency, strchr (amount.digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT, &minor);
+    return minor;
+}
+
 /* ---- rows */
+
+const char *cell_only_text (const struct sheet_row *row)
+{
+    const char *text = NULL;
+    for (size_t i = 0; i < row->count; i++) {
+        if (cell_at (row, i)[0] == '\0')
+            continue;
+        if (text != NULL)
+            return NULL;
+        text = row->cells[i];
+    }
+    return text != NULL && !columns_is_amount (text) ? text : NULL;
+}
 
 static bool repeats_headings (const struct job *job, const struct sheet_row *row)
 {
@@ -162,23 +186,6 @@ static bool repeats_headings (const struct job *job, const struct sheet_row *row
     for (size_t i = 0; i < job->columns_count; i++)
         same += job->columns[i].heading[0] != '\0' && strcmp (sheet_cell (row, i), job->columns[i].heading) == 0;
     return same > 1;
-}
-
-/* The word that makes the row a total, or NULL. A pizza "Totale" has a description. */
-static const char *total_of (const struct job *job, const struct sheet_row *row)
-{
-    static const char totals[] =
-        "total totals subtotal grandtotal sum average summe gesamt gesamtsumme zwischensumme insgesamt somme soustotal "
-        "totalgeneral totale suma totaal razem celkem spolu summa totalt ialt yhteensa osszesen toplam ukupno συνολο "
-        "итого всего tong tongcong jumlah";
-    const char *description = cell_of (job, row, MEANING_DESCRIPTION);
-    if (job->kind == OFFER_KIND_DISH && cell_says (job, row, MEANING_NAME) && description[0] != '\0' &&
-        columns_is_words (description) && !words_mention (totals, description))
-        return NULL;
-    for (size_t i = 0; i < row->count; i++)
-        if (row->cells[i][0] != '\0' && !columns_is_amount (row->cells[i]))
-            return words_match (totals, row->cells[i]) ? row->cells[i] : NULL;
-    return NULL;
 }
 
 static bool is_digits (const char *text, size_t least, size_t most)
@@ -231,7 +238,7 @@ static size_t find_uncalculated (const struct job *job, const struct sheet_row *
 
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total)
 {
-    const char *total = may_be_total ? total_of (job, row) : NULL;
+    const char *total = may_be_total ? totals_word (job, row) : NULL;
     size_t uncalculated = find_uncalculated (job, row);
     bool too_wide = false;
     for (size_t i = job->columns_count; i < row->count; i++)

@@ -89,15 +89,15 @@ void import_run (
     struct job job = {.client = client, .options = options, .result = result};
     *result = (struct import_result){.outcome = IMPORT_REPORTED};
     report_init (&job);
-    const struct business *usual =
-        take_options (&job) && read_file (&job, file) && columns_read (&job) && selection_apply (&job)
-            ? business_usual (&job)
-            : NULL;
+    bool has_rows = take_options (&job) && read_file (&job, file) && columns_read (&job) && selection_apply (&job);
+    if (has_rows && options->table == HEADING_BOOKINGS) {
+        exports_recognise (&job);
+        totals_skip (&job); /* before a title counts as a provider, a status or a room */
+    }
+    const struct business *usual = has_rows ? business_usual (&job) : NULL;
     if (usual != NULL) {
         if (options->table == HEADING_OFFERS)
             surplus_join (&job);
-        else
-            exports_recognise (&job);
         columns_settle (&job, usual);
         if (options->table == HEADING_OFFERS)
             offers_import (&job);

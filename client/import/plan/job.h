@@ -243,6 +243,14 @@ bool selection_apply (struct job *job);
 /* Asks which rows are meant if the file is about several unknown businesses. True if it has asked. */
 bool selection_ask (struct job *job);
 
+/* ---- totals.c */
+
+/* The word that alone makes the row a total, or NULL. */
+const char *totals_word (const struct job *job, const struct sheet_row *row);
+/* Reports and removes the rows that are sums by their form, and the titles between bookings. The titles between offers
+ * stay, because they may be sections. */
+void totals_skip (struct job *job);
+
 /* ---- surplus.c */
 
 /* After columns_read. Joins the cells of texts that needed quotes, where only one reading fits. */
@@ -284,6 +292,10 @@ bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning mea
 void cell_study (struct job *job);
 /* The decimal separator with which to read this number. */
 enum money_point cell_point (const struct job *job, const char *digits);
+/* An amount in minor units, only for comparisons: it neither asks nor reports. 0 if the text is no amount. */
+uint64_t cell_magnitude (const struct job *job, const char *text, const char *currency);
+/* The text of a row that has nothing else, or NULL. */
+const char *cell_only_text (const struct sheet_row *row);
 /* False for a row that repeats the headings, sums the others up, or has its cells in the wrong columns. */
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total);
 

@@ -19,8 +19,13 @@ static bool has_price_column (struct job *job)
 {
     if (job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE) || job_has (job, MEANING_PRICE))
         return true;
+    bool has_values = false; /* in a bare list of names, none is a title */
+    for (size_t i = 0; i < job->rows_count && !has_values; i++)
+        has_values = cell_only_text (&job->rows[i]) == NULL;
     for (size_t i = 0; i < job->rows_count; i++) {
         const char *name = cell_of (job, &job->rows[i], MEANING_NAME);
+        if ((has_values && cell_only_text (&job->rows[i]) != NULL) || totals_word (job, &job->rows[i]) != NULL)
+            continue;
         if (job->distinct_providers < 2 && business_offer (job, job->businesses[0], name, NULL) == NULL)
             return columns_require (job, MEANING_PRICE);
     }
@@ -122,6 +127,7 @@ void offers_import (struct job *job)
     struct offers_entry *entries = NULL;
     if (!job_goes_on (job))
         return;
+    totals_skip (job);
     if (selection_ask (job) || columns_is_asked (job, MEANING_NAME) || !has_name_column (job) ||
         columns_is_asked (job, MEANING_PRICE) || !has_price_column (job)) {
         if (job_goes_on (job))

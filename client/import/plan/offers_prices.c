@@ -3,23 +3,12 @@
 
 #define HOUR_S 3600
 
-static uint64_t magnitude_of (const struct job *job, const char *price)
-{
-    struct amount amount;
-    uint64_t minor = 0;
-    if (amount_parse (price, &amount) &&
-        amount_minor (&amount, "EUR", cell_point (job, amount.digits), &minor) != MONEY_FINE)
-        amount_minor (
-            &amount, "EUR", strchr (amount.digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT, &minor);
-    return minor;
-}
-
 unsigned offers_price_rank (const struct job *job, const struct amount_list *list, unsigned index)
 {
     unsigned rank = 0;
-    uint64_t own = magnitude_of (job, list->parts[index].price);
+    uint64_t own = cell_magnitude (job, list->parts[index].price, "EUR");
     for (unsigned i = 0; i < list->count; i++) {
-        uint64_t other = magnitude_of (job, list->parts[i].price);
+        uint64_t other = cell_magnitude (job, list->parts[i].price, "EUR");
         rank += other < own || (other == own && i < index);
     }
     return rank;

@@ -29,20 +29,6 @@ static bool has_prices (const struct job *job)
     return job_has (job, MEANING_PRICE) || job_has (job, MEANING_PRICE_MINOR) || job_has (job, MEANING_SIZE_PRICE);
 }
 
-/* The text of a row that has nothing else, or NULL. */
-static const char *only_text (const struct sheet_row *row)
-{
-    const char *text = NULL;
-    for (size_t i = 0; i < row->count; i++) {
-        if (cell_at (row, i)[0] == '\0')
-            continue;
-        if (text != NULL)
-            return NULL;
-        text = row->cells[i];
-    }
-    return text != NULL && !columns_is_amount (text) ? text : NULL;
-}
-
 static bool names_sections_once (const struct job *job)
 {
     size_t filled = 0;
@@ -59,14 +45,15 @@ static bool take_lone_text (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
     const struct sheet_row *row = &job->rows[index];
-    const char *text = only_text (row);
-    if (text == NULL || !has_prices (job))
+    const char *text = cell_only_text (row);
+    if (text == NULL)
         return false;
     bool in_name = cell_says (job, row, MEANING_NAME);
     if (in_name && job->businesses_count > 0 && business_offer (job, job->businesses[0], text, NULL) != NULL)
         return false;
-    bool heads = index + 1 < job->rows_count && only_text (row + 1) == NULL && job->kind == OFFER_KIND_DISH &&
-                 strlen (text) <= NAME_TEXT_LEN_MAX && !(in_name && cell_says (job, row + 1, MEANING_SECTION));
+    bool heads = has_prices (job) && index + 1 < job->rows_count && cell_only_text (row + 1) == NULL &&
+                 job->kind == OFFER_KIND_DISH && strlen (text) <= NAME_TEXT_LEN_MAX &&
+                 !(in_name && cell_says (job, row + 1, MEANING_SECTION));
     if (heads)
         gathering->section = text;
     report_add (job, heads ? "notes" : "skipped", row,

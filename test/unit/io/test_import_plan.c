@@ -415,6 +415,37 @@ static void test_import_plan__the_local_currency_is_offered_first (void **state)
     assert_null (strstr (currencies ("Europe/London", "9 kr"), "GBP"));
 }
 
+/* The number of rows that are removed as titles and sums. Each must be in the report. */
+static size_t skipped (enum heading_table table, const char *top, const char *rows)
+{
+    begin (OFFER_KIND_DISH, NULL);
+    options.table = table;
+    settle (pool_format (&job.pool, "%s%s", top, rows));
+    size_t before = job.rows_count, reported = 0;
+    totals_skip (&job);
+    const json_t *entries = json_object_get (job.report, "skipped");
+    for (size_t i = 0; i < json_array_size (entries); i++)
+        reported += json_array_size (json_object_get (json_array_get (entries, i), "lines"));
+    assert_int_equal (reported, before - job.rows_count);
+    return reported;
+}
+
+static void test_import_plan__only_titles_and_sums_are_skipped (void **state)
+{
+    (void) state;
+    const char *stays = "Arrival,Nights,Guest,Room,Total\n2047-03-01,2,Ann,11,200\n";
+    assert_int_equal (
+        skipped (HEADING_BOOKINGS, stays, "MARCH\n,,April 2047\n,,,,300\n,3,,,300\nMay,,,,300\n,3,Total May,,300\n"),
+        6);
+    assert_int_equal (skipped (HEADING_BOOKINGS, stays,
+                          ",2,Li Tong,,200\n,,,11,200\nsoon,2,,,200\n53751,,,,200\n2047-03-05;2;Bo;11;200\n"),
+        0);
+    assert_int_equal (skipped (HEADING_BOOKINGS, "Arrival,Nights,Total\n2047-03-01,2,200\n", ",2,200\n"), 0);
+    const char *menu = "name,price\nSoup,4.50\nPie,5\n";
+    assert_int_equal (skipped (HEADING_OFFERS, menu, "Total starters,9.50\nSweets\nCake,3\n,3\n,12.50\n"), 3);
+    assert_int_equal (skipped (HEADING_OFFERS, menu, "Dim sum,9.50\nTotal breakfast,12\n,7\n"), 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -438,6 +469,7 @@ int main (void)
         cmocka_unit_test_teardown (test_import_plan__known_offers_settle_names_without_headings, release),
         cmocka_unit_test_teardown (test_import_plan__namesakes_are_numbered_in_one_way, release),
         cmocka_unit_test_teardown (test_import_plan__the_local_currency_is_offered_first, release),
+        cmocka_unit_test_teardown (test_import_plan__only_titles_and_sums_are_skipped, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }
