@@ -288,3 +288,21 @@ hotel() {
   rows Name,Sleeps House Twin,2 Annex Loft,3 Total,5
   matches 'wrote 2 |*for 3 people' "$(import catalog)"
 }
+
+@test "the rooms of a further sheet join those with their type and price, and change no price" {
+  business hotel
+  # sheet ROOM,PRICE,VIEW...: imports these rooms, and prints all offers.
+  sheet() {
+    rows Type,Room,Price,View "${@/#/Twin,}"
+    import catalog --currency EUR >/dev/null
+    maitre catalog list --provider "$MAITRE_PROVIDER" --json |
+      jq -r '[.offers[] | "\(.name) \(.capacity)x\(.price_minor / 100)"] | sort | join (" | ")'
+  }
+  same 'Twin 103 1x60 | Twin 2x80' "$(sheet 101,80 102,80 103,60)"
+  same 'Twin 103 3x60 | Twin 3x80' "$(sheet 201,60 202,60 203,80.00)"
+  same 'Twin (301, 302) 2x90 | Twin 103 3x60 | Twin 3x80' "$(sheet 301,90 302,90)"
+  same 'Twin (301, 302) 3x90 | Twin 103 3x60 | Twin 3x80' "$(sheet 401,90)"
+  matches '*Twin (Sea) 2x120 *Twin 5x80' "$(sheet 501,120,Sea 502,120,Sea 503,80,Yard 504,80,Yard)"
+  matches '*Twin (Sea) 3x120 *' "$(sheet 601,120,Sea)"
+  matches '*Twin (Sea) 3x120 *Twin 701 1x120' "$(sheet 701,120,Yard)"
+}

@@ -1,7 +1,7 @@
 /* In a list with a row for each room, names the offers of a type whose rooms differ in price.
  *
  * Invariant: a room that is in an offer of its type stays there. Prices only group the rooms that are new, so no change
- * of prices makes a second offer for a room.
+ * of prices makes a second offer for a room. New rooms never change the price of rooms that the file does not list.
  */
 #include "client/formats/text.h"
 #include "client/import/cells/values.h"
@@ -12,6 +12,7 @@
 
 /* The rooms of one type with the same detail and price. */
 struct group {
+    const struct sheet_row *first;
     const char *base;  /* the type, with the detail if there is one */
     const char *rooms; /* the first few */
     const char *name;  /* of its offer; NULL until that is settled */
@@ -41,7 +42,8 @@ struct naming {
     const struct offers_entry *rows;
     const char **notes; /* one for each row, so that the report has the lines in order */
     json_t *types_by_key;
-    size_t named; /* the column with the meaning "detail", or NO_COLUMN */
+    json_t *offers_by_base; /* lists of the offers that have named rooms, as indexes in their business */
+    size_t named;           /* the column with the meaning "detail", or NO_COLUMN */
     size_t candidates[SHEET_COLUMNS_MAX], candidates_count;
 };
 
@@ -135,12 +137,12 @@ static size_t find_detail (const struct naming *naming, const struct type *type)
 }
 
 /* "Single (Luxury)", or "Single (Floor 2)" for a number. */
-static const char *base_of (struct job *job, const struct type *type, const struct sheet_row *row)
+static const char *base_of (struct job *job, const struct type *type, const struct sheet_row *row, size_t column)
 {
-    const char *detail = cell_at (row, type->detail);
+    const char *detail = cell_at (row, column);
     if (detail[0] == '\0')
         return type->name;
-    const char *heading = job->columns[type->detail].heading;
+    const char *heading = job->columns[column].heading;
     if (heading[0] != '\0' && columns_is_count (detail))
         return pool_format (&job->pool, "%s (%s %s)", type->name, heading, detail);
     return pool_format (&job->pool, "%s (%s)", type->name, detail);
@@ -166,12 +168,13 @@ static void form_groups (struct job *job, struct type *type)
     json_t *firsts = map_new (job);
     for (size_t i = 0; i < type->count; i++) {
         struct room *room = &type->rooms[i];
-        const char *base = base_of (job, type, room->entry->row), *cell = cell_of (job, room->entry->row, MEANING_ROOM);
+        const char *base = base_of (job, type, room->entry->row, type->detail);
+        const char *cell = cell_of (job, room->entry->row, MEANING_ROOM);
         const char *key = pool_format (&job->pool, "%s\n%s", map_key (job, base), room->price);
         if (map_get (firsts, key) == SIZE_MAX) {
             map_set (firsts, key, i);
             room->group = pool_alloc (&job->pool, sizeof *room->group);
-            *room->group = (struct group){.base = base, .rooms = cell};
+            *room->group = (struct group){.first = room->entry->row, .base = base, .rooms = cell};
         }
         struct group *group = room->group = type->rooms[map_get (firsts, key)].group;
         if (++group->count > 1 && group->count <= ROOMS_IN_NAME + 1)
@@ -204,9 +207,87 @@ static void rank_groups (struct job *job, const struct type *type)
     }
 }
 
+/* ---- the offers that another sheet or file has made */
+
+static const char *base_key (struct job *job, struct business *business, const char *base)
+{
+    return offers_key (job, &(struct offers_entry){.business = business, .name = base});
+}
+
+static json_t *offers_with_base (const struct naming *naming, struct business *business, const char *base)
+{
+    const char *key = base_key (naming->job, business, base);
+    if (json_object_get (naming->offers_by_base, key) == NULL)
+        json_object_set_new (naming->offers_by_base, key, json_array ());
+    return json_object_get (naming->offers_by_base, key);
+}
+
+/* Lists an offer under its name, and "Twin 3" or "Twin (3, 4)" also under "Twin", unless it is a type of the file. */
+static void index_offer (const struct naming *naming, struct business *business, size_t index)
+{
+    struct job *job = naming->job;
+    const struct offer *offer = business->offers[index];
+    if (offer->units == 0)
+        return;
+    const char *name = pool_copy (&job->pool, offer->name.data, offer->name.len);
+    json_array_insert_new (offers_with_base (naming, business, name), 0, json_integer ((json_int_t) index));
+    if (map_get (naming->types_by_key, base_key (job, business, name)) != SIZE_MAX)
+        return;
+    for (const char *space = strchr (name, ' '); space != NULL; space = strchr (space + 1, ' ')) {
+        const struct unit *unit = find_unit (job, business, space + 1 + (space[1] == '('));
+        if (unit != NULL && id_equal (&unit->offer, &offer->offer))
+            json_array_append_new (
+                offers_with_base (naming, business, pool_copy (&job->pool, name, (size_t) (space - name))),
+                json_integer ((json_int_t) index));
+    }
+}
+
+/* A row without a price fits any offer. */
+static bool fits_price (const struct job *job, const struct sheet_row *row, const struct offer *offer)
+{
+    size_t column = offers_price_column (job, row);
+    char currency[4] = "JPY"; /* without decimals, like a price in minor units */
+    if (column != job->column_of[MEANING_PRICE_MINOR])
+        memcpy (currency, offer->currency.data, 3);
+    return column == NO_COLUMN || cell_magnitude (job, cell_at (row, column), currency) == offer->price_minor;
+}
+
+static void join_base (const struct naming *naming, struct type *type, const struct room *room, const char *base)
+{
+    struct job *job = naming->job;
+    const json_t *indexes = json_object_get (naming->offers_by_base, base_key (job, type->business, base));
+    for (size_t i = 0; i < json_array_size (indexes) && room->group->name == NULL; i++) {
+        const struct offer *offer = type->business->offers[json_integer_value (json_array_get (indexes, i))];
+        if (!fits_price (job, room->entry->row, offer))
+            continue;
+        const char *name = pool_copy (&job->pool, offer->name.data, offer->name.len);
+        if (map_get (type->taken, map_key (job, name)) == SIZE_MAX)
+            room->group->name = name;
+        map_set (type->taken, map_key (job, name), i);
+    }
+}
+
+/* New rooms join an offer of their type that has their price. For "Twin (Sea)", their row must say "Sea". */
+static void join_offers (const struct naming *naming, struct type *type)
+{
+    struct job *job = naming->job;
+    for (size_t i = 0; i < type->count; i++) {
+        const struct room *room = &type->rooms[i];
+        if (room->group->name != NULL || room->group->first != room->entry->row)
+            continue;
+        for (size_t column = 0; column < job->columns_count; column++)
+            if (cell_at (room->entry->row, column)[0] != '\0')
+                join_base (naming, type, room, base_of (job, type, room->entry->row, column));
+        join_base (naming, type, room, type->name);
+    }
+}
+
+/* ---- names */
+
 static bool is_free (struct job *job, const struct type *type, const char *name)
 {
-    return map_get (type->taken, map_key (job, name)) == SIZE_MAX;
+    const struct offer *offer = business_offer (job, type->business, name, NULL);
+    return map_get (type->taken, map_key (job, name)) == SIZE_MAX && (offer == NULL || offer->units == 0);
 }
 
 /* An offer that has the plain name of the type must not stay on sale beside new ones for all of its rooms. */
@@ -246,6 +327,8 @@ static const char *explain (struct job *job, const struct type *type, const stru
     }
     if (room->offer != NULL)
         return "A room that is in an offer already stays in it.";
+    if (business_offer (job, type->business, room->entry->name, NULL) != NULL)
+        return "A new room joins the rooms of its type that have its price.";
     if (room->group->count == 1)
         return "A room that shares its price with no other room of its type becomes an offer with its own name.";
     return "Rooms of one type differ in price, so those with the same price share an offer. These offers are named "
@@ -262,6 +345,7 @@ static void name_type (const struct naming *naming, struct type *type)
     type->taken = map_new (job);
     form_groups (job, type);
     rank_groups (job, type);
+    join_offers (naming, type);
     keep_plain_offer (job, type);
     for (size_t i = 0; i < type->count; i++) {
         struct room *room = &type->rooms[i];
@@ -280,6 +364,7 @@ void offers_name_rooms (struct job *job, struct offers_entry *rows, size_t count
         .rows = rows,
         .notes = pool_alloc (&job->pool, count * sizeof (const char *)),
         .types_by_key = map_new (job),
+        .offers_by_base = map_new (job),
         .named = job->column_of[MEANING_DETAIL]};
     struct type *types = pool_alloc (&job->pool, count * sizeof *types);
     size_t types_count = 0;
@@ -295,6 +380,9 @@ void offers_name_rooms (struct job *job, struct offers_entry *rows, size_t count
         type->rooms = pool_grow (&job->pool, type->rooms, type->count, sizeof *type->rooms);
         type->rooms[type->count++] = (struct room){.entry = &rows[i], .price = offers_price_key (job, rows[i].row)};
     }
+    for (size_t i = 0; i < job->businesses_count; i++)
+        for (size_t k = 0; k < job->businesses[i]->offers_count; k++)
+            index_offer (&naming, job->businesses[i], k);
     find_candidates (&naming);
     for (size_t i = 0; i < types_count && job_goes_on (job); i++)
         name_type (&naming, &types[i]);
