@@ -164,6 +164,9 @@ static bool split_names (struct job *job, const char *text, unsigned count, cons
 {
     const char *bracket = strrchr (text, '('), *first = bracket != NULL ? bracket + 1 : text;
     char *rest = pool_copy (&job->pool, first, strcspn (first, ")"));
+    const char *after = first + strlen (rest);
+    if (strspn (after + strspn (after, ") "), "/|") > 0)
+        return false; /* in "Dumplings (Veg / Tofu) / Chicken", the list goes on after the brackets */
     unsigned found = 0;
     while (rest != NULL && found < count) {
         names[found] = text_trim (strsep (&rest, "/|"));
@@ -194,6 +197,14 @@ bool offers_find_size_names (
     return false;
 }
 
+/* In "Tea / Coffee (Hot / Iced)", the prices may belong to either list. */
+static bool has_two_lists (const char *name)
+{
+    const char *open = strrchr (name, '('), *close = open != NULL ? strchr (open, ')') : NULL;
+    return close != NULL && open + strcspn (open, "/|") < close &&
+           (name + strcspn (name, "/|") < open || strpbrk (close, "/|") != NULL);
+}
+
 /* "130/229" */
 static bool add_listed_sizes (struct job *job, const struct offers_entry *entry, size_t column,
     const struct amount_list *list, struct offer_option *sizes)
@@ -214,6 +225,8 @@ static bool add_listed_sizes (struct job *job, const struct offers_entry *entry,
     report_add (job, "notes", entry->row,
         named ? "Several prices in one cell are taken as sizes."
               : "Several prices in one cell are taken as sizes. The file does not name them, so check their names.");
+    if (named && !labelled && has_two_lists (cell_of (job, entry->row, MEANING_NAME)))
+        report_warn (job, entry->row, "Check the sizes of these dishes, whose names have two lists of choices.");
     return true;
 }
 

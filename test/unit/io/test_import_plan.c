@@ -446,6 +446,16 @@ static void test_import_plan__only_titles_and_sums_are_skipped (void **state)
     assert_int_equal (skipped (HEADING_OFFERS, menu, "Dim sum,9.50\nTotal breakfast,12\n,7\n"), 0);
 }
 
+static void test_import_plan__a_part_of_a_list_names_no_sizes (void **state)
+{
+    (void) state;
+    assert_string_equal (dishes ("name,price\nBao (Veg / Tofu) / Pork,10 / 12\n", NULL), "");
+    assert_true (report_has (&job, "questions"));
+    begin (OFFER_KIND_DISH, NULL);
+    assert_string_equal (planned ("name,price\nTea/Coffee (Hot/Iced),3/4\n"), "300|Size: Hot, Iced +1.00|");
+    assert_string_equal (lines_of ("two lists"), "[2]");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -470,6 +480,7 @@ int main (void)
         cmocka_unit_test_teardown (test_import_plan__namesakes_are_numbered_in_one_way, release),
         cmocka_unit_test_teardown (test_import_plan__the_local_currency_is_offered_first, release),
         cmocka_unit_test_teardown (test_import_plan__only_titles_and_sums_are_skipped, release),
+        cmocka_unit_test_teardown (test_import_plan__a_part_of_a_list_names_no_sizes, release),
     };
     return setlocale (LC_CTYPE, "C.UTF-8") != NULL ? cmocka_run_group_tests (tests, NULL, NULL) : 1;
 }
