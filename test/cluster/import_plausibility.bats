@@ -306,3 +306,17 @@ hotel() {
   matches '*Twin (Sea) 3x120 *' "$(sheet 601,120,Sea)"
   matches '*Twin (Sea) 3x120 *Twin 701 1x120' "$(sheet 701,120,Yard)"
 }
+
+@test "a reference that different guests share refuses no row without a question" {
+  hotel Twin,101 Twin,102
+  local top=Reference,Guest,Arrival,Nights,Total
+  rows $top "A17,Al,$(day 1),2,200" "A17,Bo,$(day 1),2,200"
+  matches '*is repeated for one reference*' "$(import reserve 2>&1)"
+  rows $top "direct,Al,$(day 1),2,200" "direct,Bo,$(day 2),2,200"
+  matches 'wrote 0 | *"direct" in lines 2 and 3*--column Reference=ignore*' "$(import reserve)"
+  matches '*is repeated for one reference*' "$(import reserve --column Reference=reference 2>&1)"
+  matches '*wrote 1 |*Al*' "$(import reserve --partial 2>&1)"
+  matches 'wrote 1 |*Bo*' "$(import reserve --column Reference=ignore)"
+  rows $top "direct,Cy,$(day 1),1,100" "direct,Di,$(day 9),2,200"
+  matches 'wrote 0 | Unrelated*--column Reference=ignore*' "$(import reserve)"
+}

@@ -29,6 +29,8 @@ struct booking {
     bool has_balance;         /* paid_minor follows from a balance */
     enum reserve_stage stage; /* confirmed, checked in, completed or cancelled */
 
+    bool repeats_amount;      /* of an earlier row with its reference */
+    bool has_taken_reference; /* another guest's booking has it */
     bool is_there, is_unfit, is_quoted;
     const char *refusal; /* of its quote, or NULL */
     bool creates, assigns, pays, checks_in, checks_out;

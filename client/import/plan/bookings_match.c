@@ -91,6 +91,7 @@ static void compare (struct job *job, struct booking *booking, const struct rese
             bookings_refuse (
                 job, booking, "the file says that it is cancelled, but it is booked here; cancel it at the desk");
     } else if (foreign || (!is_live && !same_stay)) {
+        booking->has_taken_reference = foreign;
         bookings_refuse (job, booking,
             "its reference belongs to a booking of another guest or stay here; if it is new, give it another "
             "reference");

@@ -131,8 +131,10 @@ static bool has_own_amounts (struct job *job, const struct booking *booking, jso
 
 bool bookings_read_money (struct job *job, struct booking *booking, json_t *seen)
 {
-    return read_total (job, booking) && read_paid (job, booking) &&
-           (job->format->has_instalments || has_own_amounts (job, booking, seen));
+    if (!read_total (job, booking) || !read_paid (job, booking))
+        return false;
+    booking->repeats_amount = !job->format->has_instalments && !has_own_amounts (job, booking, seen);
+    return !booking->repeats_amount;
 }
 
 void bookings_take_extras (struct job *job, struct booking *booking, uint64_t extras_minor)

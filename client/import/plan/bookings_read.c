@@ -5,6 +5,7 @@
 #include "client/formats/text.h"
 #include "client/import/cells/day.h"
 #include "client/import/plan/bookings.h"
+#include "client/import/plan/plausibility.h"
 #include "client/import/plan/statuses.h"
 
 #define STAY_MAX 366
@@ -352,18 +353,9 @@ static bool continues (const struct booking *above, const struct booking *bookin
            above->total_minor + booking->total_minor <= MINOR_UNITS_MAX;
 }
 
-/* Adds the row's amounts to an earlier row of the same stay, if there is one. Otherwise it will be booking `count`. */
-static bool add_instalment (
-    struct job *job, struct booking *bookings, size_t count, const struct booking *booking, json_t *stays)
+/* Adds the row's amounts to the first row with its reference, if that is the same stay. */
+static bool add_instalment (struct job *job, struct booking *stay, const struct booking *booking)
 {
-    if (!job->format->has_instalments || booking->reference[0] == '\0')
-        return false;
-    size_t earlier = map_get (stays, booking->reference);
-    if (earlier >= count) {
-        map_set (stays, booking->reference, count);
-        return false;
-    }
-    struct booking *stay = &bookings[earlier];
     if (stay->offer != booking->offer || stay->item.first != booking->item.first ||
         stay->item.count != booking->item.count || stay->total_minor + booking->total_minor > MINOR_UNITS_MAX)
         return false;
@@ -375,7 +367,7 @@ static bool add_instalment (
 
 size_t bookings_read (struct job *job, struct booking **bookings)
 {
-    json_t *seen = map_new (job), *amounts = map_new (job), *stays = map_new (job);
+    json_t *seen = map_new (job), *amounts = map_new (job), *firsts = map_new (job);
     size_t count = 0;
     *bookings = pool_alloc (&job->pool, job->rows_count * sizeof **bookings);
     for (size_t i = 0; i < job->rows_count && job_goes_on (job); i++) {
@@ -390,7 +382,11 @@ size_t bookings_read (struct job *job, struct booking **bookings)
         bool fine =
             booking.stage == RESERVE_STAGE_CANCELLED || (read_party (job, &booking) && read_contact (job, &booking) &&
                                                             bookings_read_money (job, &booking, amounts));
-        if (fine && add_instalment (job, *bookings, count, &booking, stays))
+        size_t first = map_get (firsts, booking.reference);
+        if (first < count && booking.repeats_amount)
+            plausibility_doubt_reference (job, &(*bookings)[first], &booking);
+        if (first < count && fine && job->format->has_instalments &&
+            add_instalment (job, &(*bookings)[first], &booking))
             continue;
         if (fine && above != NULL && continues (above, &booking)) {
             above->item.count += booking.item.count;
@@ -400,6 +396,8 @@ size_t bookings_read (struct job *job, struct booking **bookings)
             continue;
         }
         make_id (job, &booking, seen); /* also after a problem, so that later rows keep their numbers */
+        if (fine && first == SIZE_MAX && booking.reference[0] != '\0')
+            map_set (firsts, booking.reference, count);
         if (fine)
             (*bookings)[count++] = booking;
     }

@@ -262,10 +262,10 @@ static bool may_be_reference (const char *text)
            (columns_is_count (text) || !columns_is_date (text));
 }
 
-static void ask_about_reference (struct job *job, const char *finding)
+static void ask_about_reference (struct job *job, enum doubt doubt, const char *finding)
 {
     size_t column = job->column_of[MEANING_REFERENCE], distinct = columns_distinct (job, column, SHEET_ROWS_MAX);
-    json_t *choices = report_doubt (job, DOUBT_SERIOUS, NULL, finding, "Which column identifies a booking?");
+    json_t *choices = report_doubt (job, doubt, NULL, finding, "Which column identifies a booking?");
     for (size_t i = 0; i < job->columns_count; i++)
         if (is_unused (job, i) && columns_mostly (job, i, may_be_reference) && !columns_numbers_rows (job, i) &&
             columns_distinct (job, i, distinct + 1) > distinct)
@@ -275,12 +275,29 @@ static void ask_about_reference (struct job *job, const char *finding)
         pool_format (&job->pool, "%s all the same", job->columns[column].title));
 }
 
+void plausibility_doubt_reference (struct job *job, const struct booking *first, const struct booking *booking)
+{
+    struct column *column = &job->columns[job->column_of[MEANING_REFERENCE]];
+    bool may_be_channel = !may_be_reference (booking->reference) && booking->guest[0] != '\0' &&
+                          !text_same (first->guest, booking->guest);
+    if (column->answered || column->is_doubted || job->options->partial ||
+        !(may_be_channel || are_unrelated (first, booking)))
+        return;
+    column->is_doubted = true;
+    ask_about_reference (job, DOUBT_GRAVE,
+        pool_format (&job->pool,
+            "Different guests share the reference \"%s\" in lines %u and %u. If it is none, each row's amounts count "
+            "in full.",
+            report_clip (job, booking->reference), (unsigned) first->row->line, (unsigned) booking->row->line));
+}
+
 /* With a sales channel as the reference, the next export would be matched with the wrong bookings. */
 static void check_references (struct job *job, const struct booking *bookings, size_t count)
 {
     const struct booking *example = NULL;
     const char *finding = NULL;
     bool is_needed = false; /* to recognise an imported booking that has no guest */
+    bool collides = false;  /* a shared reference keeps a row from being booked */
     json_t *firsts = map_new (job);
     size_t filled = 0, shared = 0, column = job->column_of[MEANING_REFERENCE];
     for (size_t i = 0; i < count; i++) {
@@ -294,6 +311,7 @@ static void check_references (struct job *job, const struct booking *bookings, s
             map_set (firsts, booking->reference, i);
         if (first == SIZE_MAX || !are_unrelated (&bookings[first], booking))
             continue;
+        collides = collides || booking->has_taken_reference || bookings[first].has_taken_reference;
         if (shared++ == 0) {
             example = booking;
             finding =
@@ -305,7 +323,7 @@ static void check_references (struct job *job, const struct booking *bookings, s
     }
     if (example != NULL && !is_needed && !job->columns[column].answered && 4 * shared >= filled &&
         (shared > 1 || !may_be_reference (example->reference)))
-        ask_about_reference (job, finding);
+        ask_about_reference (job, collides && !job->options->partial ? DOUBT_GRAVE : DOUBT_SERIOUS, finding);
 }
 
 /* A guest's number looks like a reference until that guest returns. */

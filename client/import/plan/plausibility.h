@@ -15,6 +15,9 @@
 
 void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count);
 void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count);
+/* For a row that repeats an amount of its reference. Asks about the column if `first`, which has that reference too,
+ * seems to be another booking. */
+void plausibility_doubt_reference (struct job *job, const struct booking *first, const struct booking *booking);
 /* Offers `meaning` in place of the column's present one. `contents` says what the column has, as `row` shows. */
 void plausibility_doubt_column (struct job *job, enum doubt doubt, size_t column, const struct sheet_row *row,
     const char *contents, enum meaning meaning);
