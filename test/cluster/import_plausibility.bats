@@ -320,3 +320,11 @@ hotel() {
   rows $top "direct,Cy,$(day 1),1,100" "direct,Di,$(day 9),2,200"
   matches 'wrote 0 | Unrelated*--column Reference=ignore*' "$(import reserve)"
 }
+
+@test "a person is asked about a cell that cannot be read" {
+  hotel Twin,101
+  rows Guest,Arrival,Nights "Al,$(day 1),2" "Bo,$(day 5),some"
+  matches '*line 3, Nights: "some"*Leave out*nothing was changed*' "$(at_terminal reserve)"
+  [[ $(at_terminal reserve --yes) != *'Leave out'* ]]
+  matches '*Do it*done*' "$(script -qec "'$MAITRED_BIN/maitre' reserve import file.csv" /dev/null <<<$'y\ny')"
+}

@@ -192,6 +192,12 @@ static const char *read_answer (struct session *session, const char *prompt)
     return pool_copy (&session->pool, answer, len);
 }
 
+static bool agrees (struct session *session, const char *prompt)
+{
+    const char *answer = read_answer (session, prompt);
+    return answer[0] == 'y' || answer[0] == 'Y';
+}
+
 /* Turns a person's answer into an option. False if they gave none. */
 static bool ask (struct session *session, const json_t *question)
 {
@@ -261,6 +267,8 @@ static int preview (struct session *session, json_t **report)
     if (exit_code_of (session, *report) == CLI_USAGE && session->has_namesakes)
         return cli_complain (CLI_USAGE, "nothing was changed; give rows that share a name different names, or, if "
                                         "each is a room, name the column of its number with --column HEADING=room");
+    if (exit_code_of (session, *report) == CLI_USAGE && session->options.attended && has (*report, "changes"))
+        session->options.partial = agrees (session, "Leave out the rows that cannot be read? [y/N] ");
     if (exit_code_of (session, *report) == CLI_USAGE)
         return cli_complain (CLI_USAGE, "nothing was changed; correct these rows, or add --partial to leave them out");
     return CLI_OK;
@@ -272,8 +280,7 @@ static bool is_confirmed (struct session *session)
         puts ("nothing was changed; add --yes to do it");
         return false;
     }
-    const char *answer = read_answer (session, "Do it? [y/N] ");
-    return answer[0] == 'y' || answer[0] == 'Y';
+    return agrees (session, "Do it? [y/N] ");
 }
 
 static int converse (struct session *session, json_t **report)
