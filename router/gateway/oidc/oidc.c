@@ -172,12 +172,22 @@ static void add_user_info (struct oidc_login *login, const json_t *provider, con
     json_decref (info);
 }
 
+/* RFC 9207, section 2.4: `iss` may be absent only if the provider does not announce it. */
+static bool check_response_issuer (struct oidc_login *login, const json_t *provider)
+{
+    if (!is_absent_or (login->input, "iss", login->client->issuer))
+        oidc_fail (login, "OIDC_TOKEN", "the code comes from the wrong issuer; log in again");
+    else if (json_object_get (login->input, "iss") == NULL &&
+             json_is_true (json_object_get (provider, "authorization_response_iss_parameter_supported")))
+        oidc_fail (login, "OIDC_TOKEN", "the code comes without its issuer (iss); log in again, or tell the operator");
+    return login->reason == NULL;
+}
+
 json_t *oidc_redeem (struct oidc_login *login)
 {
-    if (!is_absent_or (login->input, "iss", login->client->issuer)) /* RFC 9207 */
-        return oidc_fail (login, "OIDC_TOKEN", "the code comes from the wrong issuer; log in again");
     json_t *provider = oidc_discover (login), *result = NULL;
-    json_t *tokens = provider != NULL ? fetch_tokens (login, provider) : NULL;
+    json_t *tokens =
+        provider != NULL && check_response_issuer (login, provider) ? fetch_tokens (login, provider) : NULL;
     json_t *claims = tokens != NULL ? verify (login, provider, oidc_text (tokens, "id_token")) : NULL;
     if (claims != NULL) {
         add_user_info (login, provider, tokens, claims);
