@@ -64,6 +64,8 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "  --oidc-issuer URL      let people log in through this OpenID Connect provider\n"
                             "  --oidc-client ID       the client id that the provider has given this site\n"
                             "  --oidc-secret FILE     file with that client's secret\n"
+                            "  --oidc-auth METHOD     client_secret_basic or client_secret_post (default: the\n"
+                            "                         first of these that the provider lists)\n"
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
                             "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
@@ -122,6 +124,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         OIDC_ISSUER,
         OIDC_CLIENT,
         OIDC_SECRET,
+        OIDC_AUTH,
         CARDS,
         METRICS,
         LOG_FORMAT,
@@ -138,7 +141,7 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"key-file", 1, NULL, KEY_FILE}, {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS},
         {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'},
         {"oidc-issuer", 1, NULL, OIDC_ISSUER}, {"oidc-client", 1, NULL, OIDC_CLIENT},
-        {"oidc-secret", 1, NULL, OIDC_SECRET}, {"help", 0, NULL, HELP}, {0}};
+        {"oidc-secret", 1, NULL, OIDC_SECRET}, {"oidc-auth", 1, NULL, OIDC_AUTH}, {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){.host = "127.0.0.1",
         .port = 8080,
         .deadline_ms = 5000,
@@ -219,6 +222,9 @@ static void take_options (struct gateway_options *options, int argc, char **argv
             break;
         case OIDC_SECRET:
             options->oidc.secret_file = optarg;
+            break;
+        case OIDC_AUTH:
+            options->oidc.auth_method = optarg;
             break;
         case CARDS:
             options->cards = true;

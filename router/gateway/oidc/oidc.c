@@ -13,9 +13,12 @@
 const char *oidc_client_init (struct oidc_client *client)
 {
     if (client->issuer == NULL && client->id == NULL && client->secret_file == NULL)
-        return NULL;
+        return client->auth_method != NULL ? "--oidc-auth needs --oidc-issuer" : NULL;
     if (client->issuer == NULL || client->id == NULL || client->id[0] == '\0' || client->secret_file == NULL)
         return "--oidc-issuer, --oidc-client and --oidc-secret belong together";
+    if (client->auth_method != NULL && strcmp (client->auth_method, "client_secret_basic") != 0 &&
+        strcmp (client->auth_method, "client_secret_post") != 0)
+        return "--oidc-auth must be client_secret_basic or client_secret_post";
     if (curl_global_init (CURL_GLOBAL_DEFAULT) != CURLE_OK)
         return "libcurl did not start";
     if (strlen (client->issuer) > OIDC_ID_BYTES_MAX || !oidc_url_is_safe (client->issuer))
@@ -137,10 +140,17 @@ json_t *oidc_authorize (struct oidc_login *login)
     return result;
 }
 
+static bool sends_secret_in_form (const struct oidc_client *client, const json_t *provider)
+{
+    if (client->auth_method != NULL)
+        return strcmp (client->auth_method, "client_secret_post") == 0;
+    const json_t *methods = json_object_get (provider, "token_endpoint_auth_methods_supported");
+    return oidc_lists (methods, "client_secret_post") && !oidc_lists (methods, "client_secret_basic");
+}
+
 static json_t *fetch_tokens (struct oidc_login *login, const json_t *provider)
 {
-    const json_t *methods = json_object_get (provider, "token_endpoint_auth_methods_supported");
-    bool in_form = oidc_lists (methods, "client_secret_post") && !oidc_lists (methods, "client_secret_basic");
+    bool in_form = sends_secret_in_form (login->client, provider);
     char *form = oidc_form ((const char *const[]){"grant_type", "authorization_code", "code",
         oidc_text (login->input, "code"), "redirect_uri", login->redirect_uri, "code_verifier", login->verifier,
         in_form ? "client_id" : NULL, login->client->id, "client_secret", login->client->secret, NULL});

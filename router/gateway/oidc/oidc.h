@@ -22,6 +22,7 @@
 struct oidc_client {
     const char *issuer; /* NULL: there is no provider */
     const char *id, *secret_file;
+    const char *auth_method; /* as registered at the provider; NULL: chosen from those that it lists */
     char secret[1024];
 };
 
