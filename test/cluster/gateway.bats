@@ -124,6 +124,10 @@ certificate() { # SERIAL
   healthy
 }
 
+@test "OpenID Connect: the client's authentication, iss, and the log" {
+  mjs oidc
+}
+
 @test "TLS: no door for others without it, and a new certificate without a stop" {
   cd "$BATS_TEST_TMPDIR"
   run "$BIN/maitre-gateway" --listen "0.0.0.0:$SECOND_PORT"

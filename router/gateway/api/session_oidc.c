@@ -70,6 +70,8 @@ static void finished (struct maitre *client, uint64_t call, const struct maitre_
     struct exchange *exchange = user;
     (void) client;
     (void) call;
+    if (reply->status != MAITRE_OK && strcmp (reply->reason, "OTP_REQUIRED") != 0)
+        trace_oidc_failure (exchange, reply->reason, "the cluster did not accept it");
     if (reply->status == MAITRE_OK && is_link (exchange))
         session_tell (exchange);
     else
@@ -112,11 +114,12 @@ static void vouch (struct exchange *exchange, const char *subject)
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", why.path, "%s %s", why.path, why.message);
 }
 
-/* Not a 5xx, which would make a load balancer drop a healthy gateway, and a page send a used code again. */
-static void refuse_unavailable (struct exchange *exchange, const char *message)
+/* Never with a 5xx, which would make a load balancer drop a healthy gateway, and a page send a used code again. */
+static void refuse (struct exchange *exchange, const char *reason, const char *message)
 {
-    problem_answer (exchange, MHD_HTTP_FAILED_DEPENDENCY, "OIDC_UNAVAILABLE", NULL, "%s", message);
-    trace_failure (exchange, MHD_HTTP_FAILED_DEPENDENCY, "OIDC_UNAVAILABLE");
+    unsigned code = strcmp (reason, "OIDC_UNAVAILABLE") == 0 ? MHD_HTTP_FAILED_DEPENDENCY : MHD_HTTP_BAD_REQUEST;
+    problem_answer (exchange, code, reason, NULL, "%s", message);
+    trace_oidc_failure (exchange, reason, message);
 }
 
 static void answer (struct exchange *exchange, struct work_step *step)
@@ -129,10 +132,8 @@ static void answer (struct exchange *exchange, struct work_step *step)
         answer_json (exchange, MHD_HTTP_OK, json_incref (task->result), "application/json");
         answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
         set_cookie (exchange, task->seed);
-    } else if (strcmp (login->reason, "OIDC_UNAVAILABLE") == 0) {
-        refuse_unavailable (exchange, login->message);
     } else {
-        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, login->reason, NULL, "%s", login->message);
+        refuse (exchange, login->reason, login->message);
     }
     json_decref (task->result);
     free (task);
@@ -217,7 +218,7 @@ static void start (struct exchange *exchange, const char *origin)
     struct gateway *gateway = exchange->gateway;
     struct oidc_task *task = has_room (exchange) ? malloc (sizeof *task) : NULL;
     if (task == NULL) {
-        refuse_unavailable (exchange, "too many logins are waiting for the identity provider; try again later");
+        refuse (exchange, "OIDC_UNAVAILABLE", "too many logins are waiting for the identity provider; try again later");
         return;
     }
     *task = (struct oidc_task){.step.run = answer,
@@ -229,10 +230,10 @@ static void start (struct exchange *exchange, const char *origin)
     /* The provider accepts only the addresses that the operator has registered there. */
     snprintf (task->login.redirect_uri, sizeof task->login.redirect_uri, "%s/login/return", origin);
     if (!open_seed (task)) {
-        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "OIDC_STATE", NULL,
+        refuse (exchange, "OIDC_STATE",
             "this login was not begun in this browser, has expired or is finished; log in again");
     } else if (pthread_create (&task->thread, NULL, run, task) != 0) {
-        refuse_unavailable (exchange, "the gateway cannot ask the identity provider now; try again later");
+        refuse (exchange, "OIDC_UNAVAILABLE", "the gateway cannot ask the identity provider now; try again later");
     } else {
         gateway->oidc_tasks = task;
         return;

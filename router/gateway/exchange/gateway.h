@@ -115,7 +115,7 @@ struct gateway {
     struct provider_queue reads; /* by visitor (exchange/calls.h) */
     uint8_t hash_key[16];
     uint64_t logged_us; /* a complaint of libmicrohttpd */
-    struct log_allowance failure_log, slow_log;
+    struct log_allowance failure_log, slow_log, oidc_log;
     char *openapi; /* made at the start */
     json_t *docs;  /* likewise: the HTML of each page of /docs, by path */
     struct connection *connections;
@@ -319,6 +319,8 @@ void trace_take (struct exchange *exchange);
 #define TRACE_ID_LEN 32
 /* A line in the log: the gateway or the cluster could not answer. */
 void trace_failure (struct exchange *exchange, unsigned code, const char *reason);
+/* Logs why a login through OpenID Connect failed. */
+void trace_oidc_failure (struct exchange *exchange, const char *reason, const char *message);
 /* Counts and logs a request that took long. */
 void trace_slow (struct exchange *exchange, uint64_t duration_us);
 

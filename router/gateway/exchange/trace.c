@@ -98,3 +98,10 @@ void trace_failure (struct exchange *exchange, unsigned code, const char *reason
     program_log_fields (PROGRAM_LOG_WARN, fields, "%u %s: %s %s after %u ms, request %s, trace %s", code, reason, verb,
         route, duration_ms, id, trace);
 }
+
+void trace_oidc_failure (struct exchange *exchange, const char *reason, const char *message)
+{
+    if (may_log (&exchange->gateway->oidc_log))
+        program_log_fields (PROGRAM_LOG_WARN, json_pack ("{s:s}", "reason", reason),
+            "an OpenID Connect login failed with %s: %s", reason, message);
+}
