@@ -128,6 +128,13 @@ certificate() { # SERIAL
   mjs oidc
 }
 
+@test "a path with %00, too many parameters and a huge cookie are refused" {
+  code() { curl -s -o /dev/null -w '%{http_code}' "$MAITRE_URL$1" "${@:2}"; }
+  same "400 200 414 414 431" "$(code /livez%00/other) $(for count in 300 400 4000; do
+    printf '%s ' "$(code "/livez?$(printf 'a=1&%.0s' $(seq $count))")"
+  done)$(code /livez --header "Cookie: a=$(printf '%013000d' 0)")"
+}
+
 @test "TLS: no door for others without it, and a new certificate without a stop" {
   cd "$BATS_TEST_TMPDIR"
   run "$BIN/maitre-gateway" --listen "0.0.0.0:$SECOND_PORT"

@@ -26,6 +26,8 @@
 #define UPLOAD_S 180
 #define LISTEN_QUEUE 65535  /* at most net.core.somaxconn. A client that finds the queue full waits 1, 3, 7, ... s */
 #define HEADERS_BYTES 24576 /* with what libmicrohttpd needs for itself */
+#define PARAMETER_BYTES 64  /* of those, for its record of each query parameter */
+#define QUERY_BYTES_MAX (HEADERS_BYTES - 1024)
 
 /* What a connection does, for http_sweep: a client that sends a byte a second is never idle. */
 struct connection {
@@ -86,6 +88,15 @@ static void give_time (struct MHD_Connection *handle, unsigned seconds)
         connection->until_us = seconds > 0 ? gateway_now_us () + seconds * UINT64_C (1000000) : 0;
 }
 
+static bool query_fits (const char *uri)
+{
+    const char *query = strchr (uri, '?');
+    size_t bytes = strlen (uri);
+    for (const char *at = query; at != NULL; at = strchr (at + 1, '&'))
+        bytes += PARAMETER_BYTES;
+    return query == NULL || query[1] == '\0' || bytes <= QUERY_BYTES_MAX;
+}
+
 /* The first line of a request is there; whether the rest comes is open. */
 static void *request_begins (void *user, const char *uri, struct MHD_Connection *handle)
 {
@@ -95,6 +106,10 @@ static void *request_begins (void *user, const char *uri, struct MHD_Connection 
         free (connection->uri);
         connection->uri = strdup (uri);
     }
+    /* libmicrohttpd 0.9.75 sends no response if its memory runs out among the parameters. It is about to split them in
+     * this very buffer, so it is given an empty query, and the request is refused by the copy. */
+    if (!query_fits (uri))
+        strchr ((char *) (uintptr_t) uri, '?')[1] = '\0';
     give_time (handle, HEADERS_S);
     return NULL;
 }
@@ -254,6 +269,12 @@ static void judge (struct exchange *exchange)
         gateway->counters.refused_hosts++;
         problem_answer (exchange, MHD_HTTP_MISDIRECTED_REQUEST, "OTHER_HOST", NULL,
             "this gateway does not go by that name; name it with --host");
+    } else if (!query_fits (exchange->uri)) {
+        gateway->counters.too_large++;
+        problem_answer (exchange, MHD_HTTP_URI_TOO_LONG, "TOO_LARGE", NULL,
+            "the query is too long; send fewer or shorter parameters");
+    } else if (memmem (exchange->uri, strcspn (exchange->uri, "?"), "%00", 3) != NULL) { /* it would end the path */
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", NULL, "a path cannot contain %%00; remove it");
     } else if (length != NULL && strtoull (length, NULL, 10) > body_max (exchange)) {
         refuse_large (exchange);
     }
