@@ -46,7 +46,7 @@ set_target_properties(power_cut PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINA
 
 file(GLOB nemesis_sources CONFIGURE_DEPENDS nemesis/*.c proxy/*.c runner/*.c)
 add_executable(chaos_nemesis ${nemesis_sources})
-target_link_libraries(chaos_nemesis PRIVATE maitre chaos_core)
+target_link_libraries(chaos_nemesis PRIVATE maitre chaos_core safeguard)
 add_dependencies(chaos_nemesis chaos_report preload_chaos preload_power power_cut maitred maitre-cli)
 
 include(install.cmake)

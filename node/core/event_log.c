@@ -1,13 +1,13 @@
 #include "node/core/event_log.h"
 
-#include <poll.h>
 #include <pthread.h>
-#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "schemas/safeguard/safeguard.h"
 
 #define LINE_BYTES 2048
 #define KIND_TEXT 1
@@ -17,8 +17,6 @@ static enum event_log_level level_min = EVENT_LOG_INFO;
 static uint32_t own_node;
 static bool terminal;
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
-static uint64_t untold; /* lines dropped since the log last said so; under writing */
-static atomic_uint_fast64_t dropped;
 static char recent[EVENT_LOG_RECENT_BYTES]; /* a ring; under writing */
 static uint64_t recent_total;               /* bytes that were ever put in it */
 
@@ -136,14 +134,6 @@ static void compose (struct line *line, enum event_log_level level, const char *
     add (line, line->plain ? "\n" : "}\n");
 }
 
-/* A pipe or socket that is ready has room for more than LINE_BYTES: the write does not wait. */
-static bool deliver (const struct line *line)
-{
-    struct pollfd out = {.fd = STDERR_FILENO, .events = POLLOUT};
-    return poll (&out, 1, 0) == 1 && (out.revents & POLLOUT) != 0 &&
-           write (STDERR_FILENO, line->text, line->len) == (ssize_t) line->len;
-}
-
 void event_log_write (enum event_log_level level, const char *event, const struct event_log_field *fields, size_t count)
 {
     if (level < level_min)
@@ -157,16 +147,10 @@ void event_log_write (enum event_log_level level, const char *event, const struc
         line.plain = true;
         compose (&line, level, event, fields, count);
     }
-    if (untold > 0) {
-        struct event_log_field lines = event_log_u64 ("lines", untold);
-        compose (&gap, EVENT_LOG_WARN, "lines are missing here: nobody read them in time", &lines, 1);
-        if (deliver (&gap))
-            untold = 0;
-    }
-    if (untold > 0 || !deliver (&line)) {
-        untold++;
-        atomic_fetch_add (&dropped, 1);
-    }
+    struct event_log_field missing = event_log_u64 ("lines", safeguard_log_take_gap ());
+    if (missing.number > 0)
+        compose (&gap, EVENT_LOG_WARN, SAFEGUARD_LOG_GAP_EVENT, &missing, 1);
+    safeguard_log_write (missing.number, gap.text, line.text);
     pthread_mutex_unlock (&writing);
 }
 
@@ -181,9 +165,4 @@ size_t event_log_recent (char text[EVENT_LOG_RECENT_BYTES])
         text[len++] = recent[at++ % sizeof recent];
     pthread_mutex_unlock (&writing);
     return len;
-}
-
-uint64_t event_log_dropped (void)
-{
-    return atomic_load (&dropped);
 }

@@ -42,8 +42,6 @@ void event_log_write (
 /* Copies the latest whole lines above the level debug, as JSON, and returns their length. */
 size_t event_log_recent (char text[EVENT_LOG_RECENT_BYTES]);
 
-uint64_t event_log_dropped (void); /* lines, since the start */
-
 /* event_log (EVENT_LOG_INFO, "leader changed", event_log_u64 ("shard", 3), event_log_u64 ("term", 9)); */
 #define event_log(level, ...) EVENT_LOG_CALL (level, __VA_ARGS__, event_log_u64 (NULL, 0))
 #define EVENT_LOG_CALL(level, event, ...)                                                                              \

@@ -1,11 +1,9 @@
 /* maitred: one node of the cluster. */
-#include <fcntl.h>
 #include <getopt.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "node/daemon/allow_faults.h"
@@ -28,6 +26,7 @@
 #include "router/front/safe_socket.h"
 #include "schemas/runtime/planted.h"
 #include "node/daemon/text_out.h"
+#include "schemas/safeguard/safeguard.h"
 
 static struct engine *running;
 static volatile sig_atomic_t asked_to_stop;
@@ -72,7 +71,7 @@ static void usage (FILE *out)
                   "  4   problem with the data folder\n"
                   "  5   problem with the keys\n"
                   "  6   corrupt data\n"
-                  "  7   out of memory or file descriptors\n"
+                  "  7   out of memory or file descriptors, or the output could not be written\n"
                   "  70  halted after a failure\n");
 }
 
@@ -84,20 +83,6 @@ static void hold_signals (int how)
     sigaddset (&stop, SIGTERM);
     sigaddset (&stop, SIGINT);
     sigprocmask (how, &stop, NULL);
-}
-
-/* The last words of an assertion or a library must not wait for a reader either: a pipe that is full would keep the process
- * from ending. Only a pipe, opened anew, can refuse to wait without doing so for others that write to it. */
-static void let_stderr_drop (void)
-{
-    struct stat it;
-    int fd = fstat (STDERR_FILENO, &it) == 0 && S_ISFIFO (it.st_mode)
-                 ? open ("/proc/self/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)
-                 : -1;
-    if (fd < 0)
-        return;
-    dup2 (fd, STDERR_FILENO);
-    close (fd);
 }
 
 static int run (const struct node_config *config)
@@ -167,7 +152,7 @@ static int load_and_run (const char *path, bool check_only, uint32_t election_ti
         node_config_close (&config);
         return code;
     }
-    let_stderr_drop ();
+    safeguard_server ();
     memory_keeper_start ();
     code = run (&config);
     memory_keeper_stop ();
@@ -229,8 +214,8 @@ int main (int argc, char **argv)
         {"help", no_argument, NULL, 'h'},
         {NULL, 0, NULL, 0},
     };
-    /* A reply to a client that left must not end the node. */
-    signal (SIGPIPE, SIG_IGN);
+    safeguard_program (NODE_EXIT_RESOURCES);
+    signal (SIGPIPE, SIG_IGN); /* a reader that leaves must not interrupt a join or a restore */
     safe_socket_prepare ();
 #ifdef MAITRED_PLANTED
     fputs ("maitred: THIS BUILD HAS PLANTED BUGS (MAITRED_PLANTED): it is for testing the tests, never for data\n",

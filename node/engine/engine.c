@@ -16,6 +16,7 @@
 #include "node/members/recovery.h"
 #include "node/members/introduction.h"
 #include "router/front/accept_bound.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define DESCRIPTORS_LEAST 96 /* to start; each client, and each file of a database, is one more */
 #define DESCRIPTORS_A_NODE 10
@@ -252,19 +253,12 @@ static bool open_sockets (struct engine *engine, struct node_error *error)
  * look damaged, and CZMQ would abort: better not to begin. */
 static bool raise_descriptors (const struct node_config *config, struct node_error *error)
 {
-    struct rlimit limit;
-    if (getrlimit (RLIMIT_NOFILE, &limit) != 0)
-        return true;
-    if (limit.rlim_cur < limit.rlim_max) {
-        limit.rlim_cur = limit.rlim_max;
-        setrlimit (RLIMIT_NOFILE, &limit);
-    }
-    uint64_t least = descriptors_least (config);
-    accept_bound_set (limit.rlim_cur < INT_MAX ? (int) limit.rlim_cur - (int) descriptors_kept (config) : INT_MAX);
-    return limit.rlim_cur >= least ||
+    uint64_t limit = safeguard_raise_descriptors (), least = descriptors_least (config);
+    accept_bound_set (limit < INT_MAX ? (int) limit - (int) descriptors_kept (config) : INT_MAX);
+    return limit >= least ||
            node_fail (error, NODE_EXIT_RESOURCES,
                "ulimit -n is %llu, and a node of this cluster needs %llu descriptors at least: raise it (LimitNOFILE)",
-               (unsigned long long) limit.rlim_cur, (unsigned long long) least);
+               (unsigned long long) limit, (unsigned long long) least);
 }
 
 /* At most half of what is left for clients: with the last descriptor ZeroMQ's thread would turn in vain, and the databases

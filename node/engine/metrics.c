@@ -7,6 +7,7 @@
 #include "node/engine/engine_internal.h"
 #include "node/upkeep/service_failures.h"
 #include "router/metrics/metrics_server.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define STUCK_MS 5000
 #define IDLE_MS 1000 /* an idle node writes its page this often */
@@ -143,8 +144,8 @@ static void add_links (struct metrics_page *page, struct engine *engine)
     metric (page, "shards_leaderless", "gauge", "Shards without a leader in reach.", core->config.shards + 1 - known);
     metric (
         page, "replicas_behind", "gauge", "Replicas of shards led here that are unreachable or far behind.", behind);
-    metric (
-        page, "log_lines_dropped_total", "counter", "Lines of the log that nobody read in time.", event_log_dropped ());
+    metric (page, "log_lines_dropped_total", "counter", "Lines of the log that nobody read in time.",
+        safeguard_log_dropped ());
     struct rusage usage;
     getrusage (RUSAGE_SELF, &usage);
     metric (page, "cpu_us_total", "counter", "CPU time of the process.",

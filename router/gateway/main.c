@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/signalfd.h>
 
 #include "router/gateway/api/api.h"
@@ -24,7 +23,9 @@
 #include "router/program/program_log.h"
 #include "router/program/program_notify.h"
 #include "schemas/generated/methods.h"
+#include "schemas/safeguard/safeguard.h"
 
+#define SPARE_DESCRIPTORS 256
 #define SWEEP_MS 1000
 #define DRAIN_MS 10000 /* for requests under way when the program is told to stop */
 
@@ -288,16 +289,16 @@ static void connect_cluster (struct gateway *gateway)
         program_fail ("the cluster:", error.message);
 }
 
-/* A descriptor for each connection, and some for files and the cluster: the usual limit is 1024. */
-static void raise_files (uint32_t connections)
+/* Visitors must not take the last descriptors, which files and the connections to the cluster need. */
+static void bound_connections (struct gateway_options *options)
 {
-    struct rlimit files;
-    rlim_t wanted = (rlim_t) connections + 256;
-    if (getrlimit (RLIMIT_NOFILE, &files) != 0 || files.rlim_cur >= wanted)
+    uint64_t limit = safeguard_raise_descriptors ();
+    uint64_t most = limit / 2 > SPARE_DESCRIPTORS ? limit - SPARE_DESCRIPTORS : limit / 2;
+    if (most >= options->connections_max)
         return;
-    files.rlim_cur = files.rlim_max < wanted ? files.rlim_max : wanted;
-    if (setrlimit (RLIMIT_NOFILE, &files) != 0 || files.rlim_cur < wanted)
-        program_log (PROGRAM_LOG_WARN, "%u connections need a higher limit of open files (ulimit -n)", connections);
+    program_log (PROGRAM_LOG_WARN, "%u connections need a higher limit of open files (ulimit -n); %u are accepted",
+        options->connections_max, (unsigned) most);
+    options->connections_max = (uint32_t) most;
 }
 
 static int open_signals (void)
@@ -308,7 +309,6 @@ static int open_signals (void)
     sigaddset (&signals, SIGINT);
     sigaddset (&signals, SIGHUP);
     sigprocmask (SIG_BLOCK, &signals, NULL);
-    signal (SIGPIPE, SIG_IGN);
     return signalfd (-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK);
 }
 
@@ -388,6 +388,7 @@ int main (int argc, char **argv)
     struct gateway gateway = {0};
     struct gateway_options *options = &gateway.options;
     const char *why = NULL;
+    safeguard_program (2);
     budget_count_json ();
     work_init (&gateway);
     take_options (options, argc, argv);
@@ -396,8 +397,9 @@ int main (int argc, char **argv)
     why = oidc_client_init (&options->oidc);
     if (why != NULL)
         program_fail ("OpenID Connect:", why);
+    safeguard_server ();
     int signals = open_signals ();
-    raise_files (options->connections_max);
+    bound_connections (options);
     make_room (&gateway);
     connect_cluster (&gateway);
     why = visitor_key_read (&gateway, options->key_file);

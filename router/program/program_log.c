@@ -1,6 +1,8 @@
 #include "router/program/program_log.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,10 +11,12 @@
 #include <unistd.h>
 
 #include "router/program/program.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define EVENT_BYTES 800
 
 static enum { FORMAT_AUTO, FORMAT_JSON, FORMAT_TEXT } log_format;
+static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
 
 void program_log_set_format (const char *name)
 {
@@ -64,20 +68,30 @@ static char *json_line (enum program_log_level level, json_t *fields, const char
     return line;
 }
 
+/* Releases `fields`. */
+static void compose (char line[PIPE_BUF], enum program_log_level level, json_t *fields, const char *format, char *event)
+{
+    bool json = log_format == FORMAT_JSON || (log_format == FORMAT_AUTO && isatty (STDERR_FILENO) != 1);
+    char *object = json ? json_line (level, fields, format, event) : NULL;
+    if (object == NULL || snprintf (line, PIPE_BUF, "%s\n", object) >= PIPE_BUF) {
+        replace_unprintable (event, false);
+        snprintf (line, PIPE_BUF, "%s: %s\n", program_invocation_short_name, event);
+    }
+    free (object);
+    json_decref (fields);
+}
+
 void program_log_va (enum program_log_level level, json_t *fields, const char *format, va_list arguments)
 {
-    char event[EVENT_BYTES];
+    char event[EVENT_BYTES], line[PIPE_BUF], gap_event[] = SAFEGUARD_LOG_GAP_EVENT, gap_line[PIPE_BUF] = "";
     vsnprintf (event, sizeof event, format, arguments);
-    bool json = log_format == FORMAT_JSON || (log_format == FORMAT_AUTO && isatty (STDERR_FILENO) != 1);
-    char *line = json ? json_line (level, fields, format, event) : NULL;
-    if (line != NULL) {
-        fprintf (stderr, "%s\n", line);
-    } else {
-        replace_unprintable (event, false);
-        fprintf (stderr, "%s: %s\n", program_invocation_short_name, event);
-    }
-    free (line);
-    json_decref (fields);
+    compose (line, level, fields, format, event);
+    uint64_t missing = safeguard_log_take_gap ();
+    if (missing > 0)
+        compose (gap_line, PROGRAM_LOG_WARN, json_pack ("{s:I}", "lines", (json_int_t) missing), gap_event, gap_event);
+    pthread_mutex_lock (&writing); /* only now: the gateway may switch requests whenever jansson allocates */
+    safeguard_log_write (missing, gap_line, line);
+    pthread_mutex_unlock (&writing);
 }
 
 void program_log (enum program_log_level level, const char *format, ...)

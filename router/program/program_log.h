@@ -1,6 +1,7 @@
 /* The log of the gateway and the worker, on standard error: plain text on a terminal, otherwise one JSON object per line.
  *
- * Module: router/program, not pure. Thread safety: any thread may log, after program_log_set_format.
+ * Module: router/program, not pure. Thread safety: any thread may log, after program_log_set_format. Nobody waits
+ * for the reader: lines that standard error does not take are dropped and counted.
  *
  * A JSON line has `time`, `level`, `program` and `event`, as the lines of a node do. If the event has variable parts, it
  * also has `template`, the format that it was made from. Variable parts may quote an outside service, and through it a

@@ -1,7 +1,7 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 add_library(sandbox STATIC ${sources}) # for its tests, too
-target_link_libraries(sandbox PUBLIC maitre generated runtime Threads::Threads)
+target_link_libraries(sandbox PUBLIC maitre safeguard generated runtime Threads::Threads)
 add_executable(maitre-sandbox main.c)
 target_link_libraries(maitre-sandbox PRIVATE sandbox program)
 

@@ -14,6 +14,7 @@
 
 #include "router/program/program.h"
 #include "router/sandbox/sandbox.h"
+#include "schemas/safeguard/safeguard.h"
 
 static const char usage[] = "usage: maitre-sandbox [--nodes N] [--shards N] [--gateway] [--worker]\n"
                             "                      [-- WORKER-OPTION ...]\n\n"
@@ -151,6 +152,7 @@ static int keep (struct sandbox *sandbox, int owner_process)
 int main (int argc, char **argv)
 {
     static struct sandbox sandbox;
+    safeguard_program (2);
     take_options (&sandbox.options, argc, argv);
     if (!has_owner ()) {
         fputs (usage, stderr);

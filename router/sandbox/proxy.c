@@ -4,12 +4,12 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <sys/eventfd.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "router/sandbox/relay.h"
 #include "router/sandbox/sandbox.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define CONNECTIONS_MAX 4096
 #define SPARE_DESCRIPTORS 128
@@ -133,14 +133,9 @@ __attribute__ ((noreturn)) static void *run (void *argument)
 /* Raises the limit on descriptors as far as it may, and returns how many connections fit. */
 static size_t allow_connections (void)
 {
-    struct rlimit limit = {0};
-    rlim_t wanted = RELAY_SIDES * CONNECTIONS_MAX + SPARE_DESCRIPTORS;
-    getrlimit (RLIMIT_NOFILE, &limit);
-    if (limit.rlim_cur >= wanted)
-        return CONNECTIONS_MAX;
-    limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
-    setrlimit (RLIMIT_NOFILE, &limit);
-    return limit.rlim_cur > SPARE_DESCRIPTORS ? (limit.rlim_cur - SPARE_DESCRIPTORS) / RELAY_SIDES : 0;
+    uint64_t limit = safeguard_raise_descriptors ();
+    uint64_t most = limit > SPARE_DESCRIPTORS ? (limit - SPARE_DESCRIPTORS) / RELAY_SIDES : 0;
+    return most < CONNECTIONS_MAX ? most : CONNECTIONS_MAX;
 }
 
 bool proxy_start (struct sandbox *sandbox)

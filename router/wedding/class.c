@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "router/program/program_log.h"
 #include "router/wedding/wedding.h"
 
 static bool read_student (struct student *student, json_t *entry)
@@ -100,7 +101,7 @@ static bool save (const struct wedding *wedding)
         folder_fd = open (folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     bool kept = folder_fd >= 0 && fsync (folder_fd) == 0;
     if (!kept)
-        fprintf (stderr, "maitre-wedding: %s cannot be written: %s\n", wedding->path, strerror (errno));
+        program_log (PROGRAM_LOG_ERROR, "%s cannot be written: %s", wedding->path, strerror (errno));
     if (folder_fd >= 0)
         close (folder_fd);
     return kept;

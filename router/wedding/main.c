@@ -10,7 +10,9 @@
 #include <unistd.h>
 
 #include "router/program/program.h"
+#include "router/program/program_log.h"
 #include "router/wedding/wedding.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define DRAIN_S 20 /* for requests under way when the program is told to stop */
 
@@ -207,12 +209,15 @@ int main (int argc, char **argv)
     struct places places = {.listen = "127.0.0.1:8090"};
     sigset_t signals;
     int which;
+    safeguard_program (2);
+    program_log_set_format ("text");
     take_options (&wedding, &places, argc, argv);
     sigemptyset (&signals);
     sigaddset (&signals, SIGTERM);
     sigaddset (&signals, SIGINT);
     pthread_sigmask (SIG_BLOCK, &signals, NULL); /* in every thread: main waits for them */
-    signal (SIGPIPE, SIG_IGN);
+    safeguard_server ();
+    safeguard_raise_descriptors ();
     const char *why = class_open (&wedding, places.file);
     if (why != NULL)
         fail (places.file, why);
@@ -231,7 +236,7 @@ int main (int argc, char **argv)
     struct MHD_Daemon *daemon = door_open (&wedding, listener);
     if (daemon == NULL)
         fail (places.listen, "cannot be served: libmicrohttpd did not start");
-    fprintf (stderr, "maitre-wedding: listens on %s\n", places.listen);
+    program_log (PROGRAM_LOG_INFO, "listens on %s", places.listen);
     sigwait (&signals, &which);
     pthread_sigmask (SIG_UNBLOCK, &signals, NULL); /* a second one ends it at once */
     int fd = MHD_quiesce_daemon (daemon);

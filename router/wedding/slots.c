@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "router/program/program_log.h"
 #include "router/wedding/wedding.h"
 
 #define HANDLES 8
@@ -85,8 +86,8 @@ static unsigned code_of (const struct maitre *client, enum maitre_status status)
     if (status == MAITRE_UNAVAILABLE || status == MAITRE_DEADLINE_EXCEEDED || status == MAITRE_RESOURCE_EXHAUSTED)
         return MHD_HTTP_SERVICE_UNAVAILABLE;
     const struct maitre_error *error = maitre_error (client);
-    fprintf (stderr, "maitre-wedding: the cluster said %s %s: %s\n", maitre_status_name (status), error->reason,
-        error->message);
+    program_log (
+        PROGRAM_LOG_ERROR, "the cluster said %s %s: %s", maitre_status_name (status), error->reason, error->message);
     return MHD_HTTP_INTERNAL_SERVER_ERROR;
 }
 

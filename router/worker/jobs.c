@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include "router/worker/queue.h"
+#include "schemas/safeguard/safeguard.h"
 
 struct pool {
     struct worker *worker;
@@ -117,11 +117,7 @@ static void *serve (void *argument)
 
 bool jobs_open (struct worker *worker)
 {
-    struct rlimit files;
-    if (getrlimit (RLIMIT_NOFILE, &files) == 0) { /* each thread has its own connections to the nodes */
-        files.rlim_cur = files.rlim_max;
-        (void) setrlimit (RLIMIT_NOFILE, &files);
-    }
+    safeguard_raise_descriptors (); /* each thread has its own connections to the nodes */
     worker->wake = eventfd (0, EFD_CLOEXEC | EFD_NONBLOCK);
     worker->pools = calloc (task_types_count, sizeof *worker->pools);
     if (worker->wake < 0 || worker->pools == NULL || pthread_mutex_init (&worker->lock, NULL) != 0)

@@ -19,6 +19,7 @@
 #include "router/worker/mail/mail_limit.h"
 #include "router/worker/monitor.h"
 #include "router/worker/worker.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define TICK_MS 100
 #define OPTION_CALENDARS 300
@@ -297,7 +298,6 @@ static int open_signals (void)
     sigaddset (&signals, SIGTERM);
     sigaddset (&signals, SIGINT);
     pthread_sigmask (SIG_BLOCK, &signals, NULL); /* before there are threads: they inherit it */
-    signal (SIGPIPE, SIG_IGN);
     return signalfd (-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK);
 }
 
@@ -444,6 +444,7 @@ static void write_pid (const char *path)
 int main (int argc, char **argv)
 {
     static struct worker worker;
+    safeguard_program (2);
     worker.round = 1;
     take_options (&worker.options, argc, argv);
     if (sodium_init () < 0 || curl_global_init (CURL_GLOBAL_DEFAULT) != CURLE_OK)
@@ -453,10 +454,9 @@ int main (int argc, char **argv)
         program_fail ("--mail", "there is no memory for counting mails");
     if (!postcodes_open (&worker))
         program_fail ("--outcodes", "names no usable table");
-    if (worker.options.check) {
-        signal (SIGPIPE, SIG_IGN);
+    safeguard_server ();
+    if (worker.options.check)
         return check_run (&worker);
-    }
     int signals = open_signals ();
     open_client (&worker);
     if (!payments_open (&worker) || !jobs_open (&worker))

@@ -6,6 +6,7 @@
 
 #include "router/metrics/metrics_server.h"
 #include "router/worker/calendars.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define PAGE_BYTES 32768
 #define PUBLISH_MS 500
@@ -118,6 +119,8 @@ void monitor_tick (struct worker *worker, uint64_t now)
     metrics_page_single (
         &page, "ready", "gauge", "1 while the cluster answers this worker and accepts its key.", ready);
     metrics_page_single (&page, "active", "gauge", "1 while this worker runs the tasks, 0 on standby.", worker->leads);
+    metrics_page_single (&page, "log_lines_dropped_total", "counter", "Lines of the log that nobody read in time.",
+        safeguard_log_dropped ());
     add_queues (&page, worker);
     add_attempts (&page, monitor);
     metrics_page_time (&page, wall_ms ());

@@ -30,11 +30,11 @@ target_include_directories(simulated_system SYSTEM PUBLIC ${ROCKSDB_INCLUDE_DIR}
 target_compile_definitions(simulated_system PRIVATE $<$<BOOL:${MAITRED_COVERAGE}>:MAITRED_COVERAGE>)
 target_link_options(simulated_system INTERFACE LINKER:--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=aligned_alloc,--wrap=free)
 
-# The very objects of maitred and libmaitre, apart from HTTP, the reader of RocksDB's sorted files, the sandbox
-# and the library's name resolution.
-set(modules engine upkeep members calls core transport backup backup_files store identity front metrics maitre_objects)
+# The very objects of maitred and libmaitre, apart from HTTP, the reader of RocksDB's sorted files, the sandbox,
+# the set-up of a process and the library's name resolution.
+set(modules engine upkeep members calls core transport backup backup_files store identity front metrics safeguard maitre_objects)
 list(TRANSFORM modules REPLACE ".+"
-  "$<FILTER:$<TARGET_OBJECTS:\\0>,EXCLUDE,/(metrics_server|accept_bound|sst_read|crc32c|api_sandbox|client_resolve)[.]c[.]|maitre_objects[.]dir/.*schemas/|[.][gp]ch$>"
+  "$<FILTER:$<TARGET_OBJECTS:\\0>,EXCLUDE,/(metrics_server|accept_bound|sst_read|crc32c|api_sandbox|client_resolve|safeguard)[.]c[.]|maitre_objects[.]dir/.*schemas/|[.][gp]ch$>"
   OUTPUT_VARIABLE objects)
 simulated_library(simulated_product ${objects})
 add_dependencies(simulated_product ${modules})

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "client/chaos/runner/runner.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define FILE_BYTES_MAX (32U << 20)
 #define SHRINK_RUNS_DEFAULT 20
@@ -275,6 +276,7 @@ static int scenario_main (int argc, char **argv)
 
 int main (int argc, char **argv)
 {
+    safeguard_program (NEMESIS_FAILED);
     if (argc > 1 && strcmp (argv[1], "scenario") == 0)
         return scenario_main (argc - 2, argv + 2);
     return nemesis_main (argc, argv);

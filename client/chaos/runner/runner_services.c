@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include "client/chaos/proxy/recorder.h"
 #include "client/chaos/runner/runner.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define GATEWAY_PORT 100 /* above the base port */
 #define RECORDER_PORT 200
@@ -76,14 +76,12 @@ static void start (struct runner *runner, struct runner_service *service)
 static bool start_recorder (struct runner *runner)
 {
     struct nemesis *run = &runner->nemesis;
-    struct rlimit files;
     char url[sizeof runner->recorder_url];
     nemesis_enter (run->client_space);
     int listener = proxy_listen_tcp (run->options.port + RECORDER_PORT, 0);
     pid_t parent = getpid (), pid = listener >= 0 ? fork () : -1;
     if (pid == 0) {
-        if (getrlimit (RLIMIT_NOFILE, &files) == 0)
-            setrlimit (RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
+        safeguard_raise_descriptors ();
         if (prctl (PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid () == parent)
             recorder_run (listener, run->options.port + GATEWAY_PORT, runner->calls);
         _exit (1);

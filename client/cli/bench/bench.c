@@ -11,6 +11,7 @@
 #include "client/cli/bench/bench.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/output/output.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define CLIENTS_MAX 65536
 #define CONNECTIONS_MAX 64
@@ -252,6 +253,7 @@ int cli_bench (struct cli *cli)
     }
     if (strcmp (cli->argv[0], "verify") == 0)
         return bench_verify (cli);
+    safeguard_raise_descriptors ();
     struct bench *bench = calloc (1, sizeof *bench);
     if (bench == NULL)
         return cli_complain (CLI_FAILED, "no memory");

@@ -17,6 +17,7 @@
 #include "client/cli/replay/replay.h"
 #include "client/cli/sandbox/sandbox.h"
 #include "client/cli/top/top.h"
+#include "schemas/safeguard/safeguard.h"
 
 static int run_group (struct cli *cli);
 static int run_status (struct cli *cli);
@@ -169,6 +170,7 @@ int cli_dispatch (struct cli *cli)
 int main (int argc, char **argv)
 {
     struct cli cli = {.argc = argc - 1, .argv = argv + 1};
+    safeguard_program (CLI_FAILED);
     setlocale (LC_CTYPE, "C.UTF-8"); /* how wide characters look */
     if (argc < 1)
         return CLI_USAGE;

@@ -6,6 +6,7 @@
 #include "router/gateway/server/server.h"
 #include "router/metrics/metrics_server.h"
 #include "schemas/generated/methods.h"
+#include "schemas/safeguard/safeguard.h"
 
 #define PAGE_BYTES (10240 + 160 * WEB_ROUTE_COUNT)
 #define PUBLISH_US 250000
@@ -67,6 +68,8 @@ static void add_work (const struct gateway *gateway, char *text, size_t size)
     print_number (out, "reads_queued_total", "counter", "Reads that waited behind others of their IP address.",
         counters->queued_reads);
     print_number (out, "requests_dropped_total", "counter", "Requests whose caller hung up.", counters->dropped);
+    print_number (out, "log_lines_dropped_total", "counter", "Lines of the log that nobody read in time.",
+        safeguard_log_dropped ());
     fputs ("# HELP maitre_gateway_slow_requests_total Slow requests, by route.\n"
            "# TYPE maitre_gateway_slow_requests_total counter\n",
         out);

@@ -1,0 +1,1 @@
+maitred_room(safeguard)
