@@ -3,7 +3,7 @@ pkg_check_modules(NCURSES REQUIRED ncursesw) # not its compiler flags, which red
 find_library(CSV_LIBRARY csv REQUIRED)
 
 # One library for each folder, from the bottom to the top. README.md describes them.
-maitred_folder(cli base maitre safeguard generated runtime PkgConfig::JANSSON)
+maitred_folder(cli base maitre formats safeguard generated runtime PkgConfig::JANSSON)
 maitred_folder(cli output cli_base client_formats)
 maitred_folder(cli arguments cli_output)
 maitred_folder(cli tables cli_arguments import_sheet ${CSV_LIBRARY})

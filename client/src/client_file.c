@@ -18,6 +18,7 @@
 #include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/formats/text_file.h"
 #include "schemas/runtime/sandbox.h"
 
 #define FILE_LINE_MAX 512
@@ -122,7 +123,7 @@ enum status client_file_read (struct maitre *client, const char *path, struct ma
     bool sandbox = false;
     enum status status = STATUS_OK;
     while (status == STATUS_OK && fgets (line, sizeof line, file) != NULL) {
-        bytes += strlen (line);
+        bytes += text_file_normalize (line, strlen (line));
         sandbox = sandbox || strcmp (line, "# " SANDBOX_CLIENT_FILE_MARK "\n") == 0;
         bool whole = strchr (line, '\n') != NULL || feof (file);
         status = whole && bytes <= FILE_BYTES_MAX ? read_line (client, line, ++line_number) : STATUS_INVALID_ARGUMENT;

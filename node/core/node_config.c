@@ -366,7 +366,7 @@ static zconfig_t *read_file (struct reader *reader)
     char *text;
     size_t len;
     struct identity_error error;
-    enum status status = identity_file_read (reader->path, false, &text, &len, &error);
+    enum status status = identity_file_read_text (reader->path, false, &text, &len, &error);
     if (status != STATUS_OK) {
         reader->failed = true;
         reader->error->memory = status == STATUS_RESOURCE_EXHAUSTED;

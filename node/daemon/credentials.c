@@ -59,7 +59,7 @@ static bool read_client_keys (const char *path, const struct cluster_nodes *node
 {
     char *text = NULL;
     size_t len = 0;
-    if (identity_file_read (path, false, &text, &len, NULL) != STATUS_OK)
+    if (identity_file_read_text (path, false, &text, &len, NULL) != STATUS_OK)
         return false;
     const char *line = strstr (text, "\nclient-key ");
     bool found = line != NULL && sscanf (line, " client-key %40s %40s", keys->public_text, keys->secret_text) == 2 &&
@@ -87,7 +87,7 @@ static bool may_overwrite (const char *path, struct node_error *error)
     static const char head[] = "maitre-client ";
     char *text = NULL;
     size_t len = 0;
-    enum status status = identity_file_read (path, false, &text, &len, NULL);
+    enum status status = identity_file_read_text (path, false, &text, &len, NULL);
     bool may =
         status == STATUS_NOT_FOUND || (status == STATUS_OK && (len == 0 || strncmp (text, head, sizeof head - 1) == 0));
     identity_file_free (&text, len);

@@ -117,7 +117,7 @@ enum status cluster_nodes_load (const char *path, struct cluster_nodes *nodes, s
 {
     char *content = NULL;
     size_t len = 0;
-    enum status status = identity_file_read (path, false, &content, &len, error);
+    enum status status = identity_file_read_text (path, false, &content, &len, error);
     if (status != STATUS_OK)
         return status;
     memset (nodes, 0, sizeof *nodes);
@@ -190,7 +190,7 @@ enum status cluster_public_load (
 {
     char *text = NULL;
     size_t len = 0, got = 0;
-    enum status status = identity_file_read (path, false, &text, &len, error);
+    enum status status = identity_file_read_text (path, false, &text, &len, error);
     if (status != STATUS_OK)
         return status;
     static const char head[] = "maitre-cluster-key 1\n";

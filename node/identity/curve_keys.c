@@ -102,7 +102,7 @@ enum status curve_keys_load (struct curve_keys *keys, const char *path, struct i
 {
     char *text = NULL;
     size_t len = 0;
-    enum status status = identity_file_read (path, true, &text, &len, error);
+    enum status status = identity_file_read_text (path, true, &text, &len, error);
     if (status != STATUS_OK)
         return status;
     struct curve_keys found = {0};

@@ -80,7 +80,7 @@ enum status identity_open (
     char *text = NULL;
     size_t len = 0;
     *identity = NULL;
-    enum status status = identity_file_read (secret_path, true, &text, &len, error);
+    enum status status = identity_file_read_text (secret_path, true, &text, &len, error);
     if (status != STATUS_OK)
         return status;
     status = open_text (text, len, cache_max, identity);

@@ -12,6 +12,7 @@
 #include <sodium.h>
 
 #include "node/failpoint/failpoint.h"
+#include "schemas/formats/text_file.h"
 #include "schemas/runtime/assert.h"
 
 void identity_error_set (struct identity_error *error, const char *format, ...)
@@ -105,6 +106,15 @@ enum status identity_file_read (const char *path, bool secret, char **text, size
     *text = content;
     *len = size;
     return STATUS_OK;
+}
+
+enum status identity_file_read_text (
+    const char *path, bool secret, char **text, size_t *len, struct identity_error *error)
+{
+    enum status status = identity_file_read (path, secret, text, len, error);
+    if (status == STATUS_OK)
+        *len = text_file_normalize (*text, *len);
+    return status;
 }
 
 void identity_file_free (char **text, size_t len)

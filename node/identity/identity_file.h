@@ -38,6 +38,10 @@ WARN_UNUSED enum status identity_file_path (
 WARN_UNUSED enum status identity_file_read (
     const char *path, bool secret, char **text, size_t *len, struct identity_error *error);
 
+/* The same, without the byte-order mark and the CRLF line ends that an editor may have written. */
+WARN_UNUSED enum status identity_file_read_text (
+    const char *path, bool secret, char **text, size_t *len, struct identity_error *error);
+
 /* Wipes and frees what identity_file_read gave; *text becomes NULL. */
 void identity_file_free (char **text, size_t len);
 

@@ -4,7 +4,7 @@ pkg_check_modules(OIDC REQUIRED IMPORTED_TARGET cjose>=0.6.2 libcurl jansson lib
 # One library for each folder, from the bottom to the top.
 maitred_folder(gateway budget runtime PkgConfig::GATEWAY)
 maitred_folder(gateway json gateway_budget maitre formats zone generated runtime PkgConfig::GATEWAY)
-maitred_folder(gateway oidc PkgConfig::OIDC)
+maitred_folder(gateway oidc formats PkgConfig::OIDC)
 maitred_folder(gateway exchange gateway_json route metrics program)
 maitred_folder(gateway api gateway_exchange gateway_oidc ics import_plan client_documents client_overview Threads::Threads)
 maitred_folder(gateway docs gateway_exchange import_cells)

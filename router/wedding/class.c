@@ -8,6 +8,7 @@
 
 #include "router/program/program_log.h"
 #include "router/wedding/wedding.h"
+#include "schemas/formats/text_file.h"
 
 static bool read_student (struct student *student, json_t *entry)
 {
@@ -34,7 +35,13 @@ const char *class_open (struct wedding *wedding, const char *path)
     static char why[JSON_ERROR_TEXT_LENGTH + 40];
     json_error_t error;
     wedding->path = path;
-    wedding->file = json_load_file (path, JSON_REJECT_DUPLICATES, &error);
+    FILE *file = fopen (path, "re");
+    if (file == NULL) {
+        snprintf (why, sizeof why, "cannot be read: %s", strerror (errno));
+        return why;
+    }
+    wedding->file = json_loadf (text_file_skip_mark (file), JSON_REJECT_DUPLICATES, &error);
+    fclose (file);
     if (wedding->file == NULL) {
         snprintf (why, sizeof why, "%s (line %d)", error.text, error.line);
         return why;

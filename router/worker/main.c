@@ -19,6 +19,7 @@
 #include "router/worker/mail/mail_limit.h"
 #include "router/worker/monitor.h"
 #include "router/worker/worker.h"
+#include "schemas/formats/text_file.h"
 #include "schemas/safeguard/safeguard.h"
 
 #define TICK_MS 100
@@ -102,10 +103,9 @@ static const char *read_secret (const char *option, const char *path)
 {
     char line[2048] = "";
     FILE *file = fopen (path, "re");
-    if (file == NULL || fgets (line, sizeof line, file) == NULL)
+    if (file == NULL || !text_file_read_line (file, line, sizeof line))
         program_fail (option, file == NULL ? strerror (errno) : "names an empty file");
     fclose (file);
-    line[strcspn (line, "\r\n")] = '\0';
     const char *secret = strdup (line);
     if (secret == NULL)
         program_fail ("there is", "no memory");

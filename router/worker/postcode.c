@@ -9,6 +9,7 @@
 
 #include "router/worker/breaker.h"
 #include "router/worker/worker.h"
+#include "schemas/formats/text_file.h"
 
 #define TIMEOUT_MS 800 /* the next one is asked within a second */
 #define OUTCODES_MAX 20000
@@ -68,7 +69,7 @@ static bool load (struct postcodes *postcodes, const char *path)
     }
     postcodes->outcodes = calloc (OUTCODES_MAX, sizeof *postcodes->outcodes);
     size_t lines = 0, count = 0;
-    while (postcodes->outcodes != NULL && count < OUTCODES_MAX && fgets (line, sizeof line, file) != NULL) {
+    while (postcodes->outcodes != NULL && count < OUTCODES_MAX && text_file_read_line (file, line, sizeof line)) {
         bool good = read_line (line, &postcodes->outcodes[count]);
         count += good;
         if (!good && lines > 0) { /* the first one may be a head */

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "schemas/formats/text_file.h"
 #include "schemas/runtime/assert.h"
 
 #define PUBLIC_HEAD "maitre-backup-public-key 1"
@@ -80,6 +81,7 @@ static enum status read_key (const char *path, bool secret, uint8_t key[BACKUP_K
         close (file);
     if (len < 0)
         return backup_fail (error, STATUS_UNAUTHENTICATED, "%s cannot be read: %s", path, strerror (why));
+    len = (ssize_t) text_file_normalize (text, (size_t) len);
     bool other_kind = strncmp (text, secret ? PUBLIC_HEAD : SECRET_HEAD, HEAD_LEN) == 0;
     bool valid =
         sodium_init () >= 0 && strncmp (text, secret ? SECRET_HEAD : PUBLIC_HEAD, HEAD_LEN) == 0 &&

@@ -108,3 +108,14 @@ stop() {
   printf 'GET /file.txt HTTP/1.0\r\n\r\n' >&"$first"
   matches '* 200 OK*hello' "$(cat <&"$first")"
 }
+
+@test "configuration, key and token files may have a byte-order mark and CRLF" {
+  resave() { sed -i '1s/^/\xef\xbb\xbf/; s/$/\r/' "$@"; }
+  maitre snapshot keygen backup.key
+  echo '{}' >request.json
+  resave ./*.conf ./*.secret cluster.{client,public} admin.token backup.key{,.pub} request.json
+  serve
+  maitre --token-file admin.token call cluster.Status - <request.json
+  maitre --token-file admin.token snapshot save backup --encrypt-to backup.key.pub
+  stop
+}

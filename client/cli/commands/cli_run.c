@@ -28,6 +28,7 @@
 #include "client/cli/schedules/schedules.h"
 #include "client/cli/tasks/show_revocation.h"
 #include "client/cli/units/units.h"
+#include "schemas/formats/text_file.h"
 
 static void set_id (json_t *request, const char *field, struct maitre_id id)
 {
@@ -490,7 +491,7 @@ int cli_call (struct cli *cli)
     if (cli->argc < 2)
         request = json_object ();
     else if (strcmp (cli->argv[1], "-") == 0)
-        request = json_loadf (stdin, JSON_REJECT_DUPLICATES, &error);
+        request = json_loadf (text_file_skip_mark (stdin), JSON_REJECT_DUPLICATES, &error);
     else
         request = json_loads (cli->argv[1], JSON_REJECT_DUPLICATES, &error);
     if (!json_is_object (request)) {

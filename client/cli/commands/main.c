@@ -17,6 +17,7 @@
 #include "client/cli/replay/replay.h"
 #include "client/cli/sandbox/sandbox.h"
 #include "client/cli/top/top.h"
+#include "schemas/formats/text_file.h"
 #include "schemas/safeguard/safeguard.h"
 
 static int run_group (struct cli *cli);
@@ -118,9 +119,8 @@ static int read_token_file (struct cli *cli, const char *path)
     FILE *file = fopen (path, "re");
     if (file == NULL)
         return cli_complain (CLI_USAGE, "cannot read the token file %s: %s", path, strerror (errno));
-    bool got = fgets (cli->token_file, sizeof cli->token_file, file) != NULL;
+    bool got = text_file_read_line (file, cli->token_file, sizeof cli->token_file);
     fclose (file);
-    cli->token_file[strcspn (cli->token_file, "\r\n")] = '\0';
     if (!got || cli->token_file[0] == '\0')
         return cli_complain (CLI_USAGE, "the token file %s is empty; put the token on its first line", path);
     cli->token = cli->token_file;

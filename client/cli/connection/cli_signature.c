@@ -11,13 +11,14 @@
 
 #include "client/cli/connection/connection.h"
 #include "client/cli/output/output.h"
+#include "schemas/formats/text_file.h"
 
 #define FILE_BYTES_MAX (256 * 1024)
 #define KEY_HEAD "maitre-cluster-key 1\n"
 #define FILE_HEAD "maitre-client 1\ncluster "
 #define SIGNATURE_HEAD "signature "
 
-/* The whole file, NUL-terminated, on the heap. NULL: errno says why. */
+/* The whole file as the library reads it, NUL-terminated, on the heap. NULL: errno says why. */
 static char *read_whole (const char *path, size_t *len)
 {
     FILE *file = fopen (path, "re");
@@ -29,6 +30,7 @@ static char *read_whole (const char *path, size_t *len)
             free (text);
             text = NULL;
         } else {
+            *len = text_file_normalize (text, *len);
             text[*len] = '\0';
         }
     }

@@ -10,6 +10,7 @@
 
 #include "router/gateway/exchange/gateway.h"
 #include "router/program/program_log.h"
+#include "schemas/formats/text_file.h"
 #include "schemas/generated/auth.h"
 
 #define KEY_CHECK_MS 600000 /* the cluster may start later */
@@ -140,7 +141,7 @@ static const char *read_file (struct gateway *gateway, const char *path)
     const char *why = file == NULL ? strerror (errno) : NULL;
     if (file != NULL)
         fclose (file);
-    gateway->key[len] = '\0';
+    gateway->key[text_file_normalize (gateway->key, len)] = '\0';
     gateway->key[strcspn (gateway->key, " \r\n")] = '\0';
     if (why == NULL && gateway->key[0] == '\0')
         why = "is empty; write the token of an API key with --scope gateway into it";

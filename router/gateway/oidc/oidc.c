@@ -7,6 +7,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "schemas/formats/text_file.h"
+
 #define CLOCK_SKEW_S 60
 #define KEYS_MAX 64
 
@@ -24,10 +26,9 @@ const char *oidc_client_init (struct oidc_client *client)
     if (strlen (client->issuer) > OIDC_ID_BYTES_MAX || !oidc_url_is_safe (client->issuer))
         return "--oidc-issuer must be an https:// URL of at most 255 bytes";
     FILE *file = fopen (client->secret_file, "re");
-    bool has_line = file != NULL && fgets (client->secret, sizeof client->secret, file) != NULL;
+    bool has_line = file != NULL && text_file_read_line (file, client->secret, sizeof client->secret);
     if (file != NULL)
         fclose (file);
-    client->secret[strcspn (client->secret, "\r\n")] = '\0';
     return has_line && client->secret[0] != '\0' ? NULL : "--oidc-secret must name a readable file that has the secret";
 }
 

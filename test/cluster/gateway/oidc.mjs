@@ -36,7 +36,7 @@ after (() => provider.close ());
 /** Runs a gateway during the test. Returns a function that gives its log. */
 async function gateway (context, ...options) {
   let log = "";
-  writeFileSync (`${CLUSTER}/oidc.secret`, "s3cret\n");
+  writeFileSync (`${CLUSTER}/oidc.secret`, "\ufeffs3cret\r\n");
   const child = spawn (`${BIN}/maitre-gateway`, ["--listen", new URL (site).host, "--key-file", `${CLUSTER}/gateway.token`,
     "--oidc-issuer", issuer, "--oidc-client", "maitred", "--oidc-secret", `${CLUSTER}/oidc.secret`, ...options]);
   child.stderr.on ("data", more => log += more);
