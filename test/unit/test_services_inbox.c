@@ -219,14 +219,14 @@ static void test_inbox__a_prepaid_order_waits_only_once_it_is_paid (void **state
     assert_true (inbox.orders == 1 && !inbox.more);
 }
 
-static void test_inbox__the_desks_own_reply_does_not_name_it_as_the_guest (void **state)
+static void test_inbox__the_desks_own_reply_is_not_listed (void **state)
 {
     (void) state;
     const struct id booking = world_take (w, &alice, RESERVE_MODE_BOOK, &twin, today + 9, 1);
     (void) say (&alice, booking);
-    const size_t guests_len = inbox_of (&desk, hotel).items->name.len;
+    assert_int_equal (inbox_of (&desk, hotel).items_count, 1);
     (void) say (&desk, booking);
-    assert_int_equal (inbox_of (&desk, hotel).items->name.len, guests_len);
+    assert_int_equal (inbox_of (&desk, hotel).items_count, 0);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_inbox__##name, books_setup, teardown)
@@ -236,7 +236,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (each_role_counts_what_it_can_act_on),
         TEST (the_kitchen_reads_the_messages_on_orders_only),
-        TEST (the_desks_own_reply_does_not_name_it_as_the_guest),
+        TEST (the_desks_own_reply_is_not_listed),
         TEST (one_digest_covers_what_is_still_waiting),
         TEST (a_guest_gets_one_mail_for_unread_messages_also_after_cancelling),
         TEST (deleting_a_business_deletes_the_customers_copy),

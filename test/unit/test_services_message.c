@@ -447,6 +447,17 @@ static void test_services_message__a_desk_answers_in_the_name_of_its_provider (v
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_message__##name, set_up, tear_down)
 
+static void test_services_message__an_answered_question_is_read (void **state)
+{
+    (void) state;
+    struct id provider = rig_put_provider (w, &bob.id), id = contact (&provider);
+    const struct list_conversations_request unread = {
+        .has_provider = true, .provider = provider, .has_changed_since = true, .changed_since = w->now_ms + 1000000};
+    assert_int_equal (send (&ann, &id, "Is there a cot?"), STATUS_OK);
+    assert_int_equal (send (&bob, &id, "Yes."), STATUS_OK);
+    assert_int_equal (count_talks (&bob, unread), 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -463,6 +474,7 @@ int main (void)
         TEST (tables_have_an_end),
         TEST (a_desk_answers_in_the_name_of_its_provider),
         TEST (people_are_found_by_their_login),
+        TEST (an_answered_question_is_read),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

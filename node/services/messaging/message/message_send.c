@@ -41,7 +41,9 @@ void message_send_apply (struct service_call *call)
     if (!may_write (call, &conversation, &message))
         return;
     message_append (call, &conversation, message);
-    if (caller.read + 1 == message.number) { /* one has read one's own, but not what came meanwhile */
+    /* A desk's answer settles what it was asked. A person has read their own message, but not what came meanwhile. */
+    if (caller.read + 1 == message.number ||
+        (conversation.has_provider && id_equal (&caller.person, &conversation.provider))) {
         caller.read = message.number;
         message_store_talker (call, &request->conversation, &caller);
     }
