@@ -6,6 +6,7 @@
 #include "schemas/runtime/checksum.h"
 
 #define AGAIN_MS 200
+#define ACCOUNT_MAIL 2 /* the destinations of URLs are odd */
 #define REFUSED_ATTEMPTS 3
 
 struct line {
@@ -37,6 +38,8 @@ static uint64_t start (struct worker *worker, struct job *job, uint64_t now)
         return job->due_ms;
     if (is_webhook)
         job->destination = hooks_destination (worker, &job->task.hook);
+    else if (mail_is_about_account (mail_task_news (&job->task)))
+        job->destination = ACCOUNT_MAIL; /* together, they get at most half of the threads */
     /* If its kind is off, it waits for a worker that does it. */
     return job_run (worker, job) ? UINT64_MAX : now + AGAIN_MS;
 }

@@ -10,8 +10,10 @@
 #include "router/worker/mail/mail_limit.h"
 #include "router/worker/worker.h"
 #include "schemas/formats/task_error.h"
+#include "schemas/runtime/bytes.h"
 
 #define LINK_SIZE 1536
+#define SHORT_LIFE_MS 7200000 /* of a mail that anybody can cause */
 #define NO_SERVER_WAIT_MS 3600000
 
 static enum task_end fail (struct run *run)
@@ -165,7 +167,7 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
         reader->language[0] == '\0' && about.provider != NULL ? about.provider->provider->language : reader->language;
     about.now_ms = wall_ms ();
     char *text = mail_branded_text (run, &about);
-    enum task_end end = text != NULL ? mail_send (run, reader->to, text) : TASK_AGAIN;
+    enum task_end end = text != NULL ? mail_send (run, reader->to, text, about.provider == NULL) : TASK_AGAIN;
     free (text);
     return end;
 }
@@ -173,7 +175,8 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
 static enum task_end deliver (struct run *run, const struct reader *reader, const struct mail_about *about)
 {
     struct mail_limit *limit = run->worker->mail_limit;
-    struct mail_charge charge = {.purpose = MAIL_FOR_RESET, .to = reader->to, .has_account = reader->has_account};
+    struct mail_charge charge = {
+        .purpose = MAIL_FOR_RESET, .to = reader->to, .customer = reader->customer, .has_account = reader->has_account};
     if (about->news == MAIL_REGISTER)
         charge.purpose = MAIL_FOR_REGISTRATION;
     else if (about->news != MAIL_RESET)
@@ -182,7 +185,6 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
         charge.purpose = mail_limit_purpose (about->news);
         charge.provider = about->provider->provider->provider;
         charge.owner = about->provider->provider->owner;
-        charge.customer = reader->customer;
         charge.mails_per_day = about->provider->provider->mails_per_day;
     }
     if (!mail_limit_admit (limit, &charge, now_ms ())) {
@@ -516,12 +518,18 @@ static enum task_end tell_invoice (struct run *run, const struct maitred_task *t
     return end;
 }
 
-enum task_end mail_deliver (struct run *run, const char *to, bool is_confirmed, const struct mail_about *about)
+enum task_end mail_deliver (
+    struct run *run, const struct maitred_task *task, const char *to, bool is_confirmed, const struct mail_about *about)
 {
-    struct reader reader = {.has_account = about->provider == NULL, .is_confirmed = is_confirmed};
+    struct reader reader = {
+        .customer = task->about, .has_account = about->provider == NULL, .is_confirmed = is_confirmed};
     take_address (&reader, to);
     take_language (&reader, about->language);
-    return has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
+    enum task_end end = has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
+    const uint64_t made_ms = bytes_get_u64 (task->task.b) >> 16; /* an id begins with its time */
+    bool is_short_lived =
+        mail_is_dropped_on_failure (about->news) || (about->provider == NULL && !is_confirmed && run->recipient_failed);
+    return end == TASK_AGAIN && is_short_lived && wall_ms () > made_ms + SHORT_LIFE_MS ? TASK_DEAD : end;
 }
 
 enum task_end mail_deliver_to_customer (
@@ -579,7 +587,7 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
 
 enum task_end mail_run (struct run *run, const struct maitred_task *task)
 {
-    enum mail_news news = task->data.len > 0 ? *(const uint8_t *) task->data.data : MAIL_BOOKED;
+    enum mail_news news = mail_task_news (task);
     enum task_end end = tell (run, task, news);
     if (end == TASK_AGAIN || end == TASK_DEAD) {
         char why[sizeof run->error];

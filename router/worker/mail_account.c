@@ -74,7 +74,7 @@ static enum task_end send_registration (struct run *run, const struct maitred_ta
     bool made = append (run, link, "?back=", task_text (task, 2)) &&
                 (about.registered ? append (run, link, "&login=", email)
                                   : append (run, link, "#", email) && append (run, link, "/", proof));
-    return made ? mail_deliver (run, email, false, &about) : TASK_AGAIN;
+    return made ? mail_deliver (run, task, email, false, &about) : TASK_AGAIN;
 }
 
 static enum task_end send_link (struct run *run, const struct maitred_task *task, enum mail_news news, const char *code)
@@ -95,7 +95,7 @@ static enum task_end send_link (struct run *run, const struct maitred_task *task
     if (made && news == MAIL_CONFIRM)
         made = prove (run, issued->email, proof, &about.registered) && append (run, link, "//", issued->email) &&
                append (run, link, "/", proof);
-    enum task_end end = made ? mail_deliver (run, issued->email, false, &about) : TASK_AGAIN;
+    enum task_end end = made ? mail_deliver (run, task, issued->email, false, &about) : TASK_AGAIN;
     free (issued);
     return end;
 }
@@ -118,7 +118,7 @@ static enum task_end send_invitation (struct run *run, const struct maitred_task
     enum task_end end = found ? TASK_AGAIN : fail (run, about.news);
     if (found && prove (run, issued->email, proof, &about.registered) && append (run, link, "/", issued->email) &&
         (about.registered || append (run, link, "/", proof)))
-        end = mail_deliver (run, issued->email, false, &about);
+        end = mail_deliver (run, task, issued->email, false, &about);
     free (about.provider);
     free (issued);
     return end;
@@ -128,6 +128,9 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
 {
     struct maitred_get_user_reply *user = NULL;
     struct maitred_get_profile_reply *found = NULL;
+    if (news == MAIL_DELETED)
+        return mail_deliver (
+            run, task, task_text (task, 0), true, &(struct mail_about){.news = news, .language = task_text (task, 1)});
     if (maitred_auth_get_user (run->client, &(struct maitred_get_user_request){task->about}, NULL, &user) != MAITRE_OK)
         return fail (run, news);
     struct maitred_get_profile_request request = {.login = user->login};
@@ -137,7 +140,7 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
         return fail (run, news);
     bool is_confirmed = found->confirmed_email[0] != '\0' || found->login_email[0] != '\0';
     struct mail_about about = {.news = news, .login = found->login, .language = found->profile.language};
-    if (news == MAIL_PASSWORD && found->identity != NULL)
+    if ((news == MAIL_PASSWORD || news == MAIL_IDENTITY) && found->identity != NULL)
         about.issuer = found->identity->issuer;
     char link[LINK_SIZE];
     if (news == MAIL_LISTED || news == MAIL_NOT_LISTED) {
@@ -152,7 +155,7 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
                      : found->login_email[0] != '\0' ? found->login_email
                      : is_confirmed                  ? found->confirmed_email
                                                      : found->profile.email;
-    enum task_end end = mail_deliver (run, to, is_confirmed, &about);
+    enum task_end end = mail_deliver (run, task, to, is_confirmed, &about);
     free (found);
     return end;
 }
@@ -162,8 +165,7 @@ enum task_end mail_account_run (struct run *run, const struct maitred_task *task
     const struct worker_options *options = &run->worker->options;
     uint8_t random[CODE_BYTES];
     char code[2 * CODE_BYTES + 1];
-    if (news == MAIL_PASSWORD || news == MAIL_FACTOR || news == MAIL_ADDRESS || news == MAIL_LISTED ||
-        news == MAIL_NOT_LISTED)
+    if (!mail_is_account_link (news))
         return options->mail != NULL ? send_notice (run, task, news) : TASK_DONE;
     if (options->mail == NULL || options->site == NULL) {
         run_say (run, TASK_ERROR_MAIL_OFF);

@@ -7,6 +7,7 @@
 #include "router/worker/mail/mail_refusal.h"
 #include "router/worker/worker.h"
 #include "schemas/formats/task_error.h"
+#include "schemas/runtime/checksum.h"
 
 #define TIMEOUT_MS 20000 /* to connect, for --check, and for the last mail of a worker that stops */
 #define UPLOAD_MS 120000 /* until the text is sent; giving up before that causes no duplicate */
@@ -176,7 +177,24 @@ static bool suspects_server (const struct run *run)
     return ++addresses_refused > REFUSED_IN_A_ROW_MAX || (run->is_retry && !has_accepted);
 }
 
-enum task_end mail_send (struct run *run, const char *to, const char *text)
+#define SEVERAL 2 /* the hash of a recipient is odd */
+
+/* The recipient whose new mail the server has deferred since it last accepted one; 0: nobody. */
+static _Atomic uint64_t deferred;
+
+/* Retries do not count: on a quiet night, two old typing errors must not look like a server that defers everybody. */
+static bool defers_only (const struct run *run, const struct session *session, const char *to)
+{
+    uint64_t before = 0, recipient = checksum64 (0, bytes_text (to)) | 1;
+    if (!mail_refusal_defers_recipient (session->refused, session->reply, has_accepted))
+        return false;
+    if (!(run->is_retry && has_accepted) && !atomic_compare_exchange_strong (&deferred, &before, recipient) &&
+        before != recipient)
+        deferred = SEVERAL;
+    return deferred != SEVERAL;
+}
+
+enum task_end mail_send (struct run *run, const char *to, const char *text, bool anybody_can_cause)
 {
     CURL *curl = run->curl;
     char from[MAIL_ADDRESS_SIZE + 2], rcpt[MAIL_ADDRESS_SIZE + 2];
@@ -203,15 +221,18 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
     curl_slist_free_all (recipients);
     if (code == CURLE_OK) {
         addresses_refused = 0;
+        deferred = 0;
         has_accepted = true;
         return TASK_DONE;
     }
     hide_address (session.reply, to);
     enum mail_refusal refusal = mail_refusal_read (session.refused, session.reply);
-    if (refusal == MAIL_REFUSAL_RECIPIENT && suspects_server (run))
+    if (refusal == MAIL_REFUSAL_RECIPIENT && !anybody_can_cause && suspects_server (run))
         refusal = MAIL_REFUSAL_UNCLEAR;
     run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
-    if (refusal == MAIL_REFUSAL_RECIPIENT)
+    /* This wording raises no alarm. */
+    if (refusal == MAIL_REFUSAL_RECIPIENT ||
+        (anybody_can_cause ? run->recipient_failed : defers_only (run, &session, to)))
         run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);
     else
         explain (run, &session, code);

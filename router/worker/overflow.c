@@ -3,13 +3,17 @@
  * A provider's backlog is its webhooks and its stuck mails. Other tasks wait only for the operator's own services, and are
  * never abandoned here. While the table is crowded, the provider whose backlog is furthest above its share loses the newest
  * task of its longest queue. Each webhook is a queue, and so are the mails.
+ *
+ * Nodes take only 256 mails of each kind about accounts, so those that are stuck have a much lower limit of their own.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "router/worker/monitor.h"
+#include "schemas/formats/task_error.h"
 
 #define CROWDED_TASKS 3000
+#define STUCK_ACCOUNT_MAILS 100
 #define SHARE_TASKS 300
 #define FAILING_SHARE_TASKS 30 /* of a provider that has a stuck task */
 
@@ -35,7 +39,7 @@ static int compare_jobs (const void *left, const void *right)
 }
 
 /* Returns the number of backlogs. */
-static size_t group (struct job **jobs, size_t count, struct range *queues, struct backlog *backlogs)
+static size_t group (struct job **jobs, size_t count, long limit, struct range *queues, struct backlog *backlogs)
 {
     size_t queues_count = 0, backlogs_count = 0;
     qsort (jobs, count, sizeof *jobs, compare_jobs);
@@ -54,8 +58,8 @@ static size_t group (struct job **jobs, size_t count, struct range *queues, stru
             backlog->share = FAILING_SHARE_TASKS;
     }
     for (size_t i = 0; i < backlogs_count; i++) /* all shares together must fit */
-        if (backlogs[i].share * (long) backlogs_count > CROWDED_TASKS)
-            backlogs[i].share = CROWDED_TASKS / (long) backlogs_count;
+        if (backlogs[i].share * (long) backlogs_count > limit)
+            backlogs[i].share = limit / (long) backlogs_count;
     return backlogs_count;
 }
 
@@ -82,19 +86,25 @@ static void abandon (struct worker *worker, struct job *job)
     char provider[MAITRE_ID_TEXT_SIZE], about[MAITRE_ID_TEXT_SIZE];
     maitre_id_format (&job->task.provider, provider);
     maitre_id_format (&job->task.about, about);
-    snprintf (job->error, sizeof job->error, "too many tasks of this provider are waiting; retry when they are done");
+    const enum mail_news news = mail_task_news (&job->task);
+    if (mail_is_about_account (news))
+        snprintf (job->error, sizeof job->error, "%s: " TASK_ERROR_ADDRESS "is one of too many that are refused",
+            mail_news_name (news));
+    else
+        snprintf (
+            job->error, sizeof job->error, "too many tasks of this provider are waiting; retry when they are done");
     job->task.error = job->error;
     job->task.dead = job->task.has_dead = true;
     job->state = JOB_ENDED;
-    job->end = TASK_DEAD;
+    job->end = mail_is_dropped_on_failure (news) ? TASK_DONE : TASK_DEAD;
     monitor_count_overflow (worker, job);
     worker_say ("provider %s has too many waiting tasks: a %s about %s is abandoned", provider,
         job->task.kind == MAITRED_TASK_KIND_WEBHOOK ? "webhook" : "mail", about);
 }
 
-void overflow_shed (struct shard *shard)
+static void shed (struct shard *shard, size_t limit, bool only_account_mails)
 {
-    if (shard->jobs_count <= CROWDED_TASKS)
+    if (shard->jobs_count <= limit)
         return;
     struct job **jobs = calloc (shard->jobs_count, sizeof *jobs);
     struct range *queues = calloc (shard->jobs_count, sizeof *queues);
@@ -102,15 +112,16 @@ void overflow_shed (struct shard *shard)
     size_t count = 0, pending = 0;
     for (size_t i = 0; i < shard->jobs_count && jobs != NULL; i++) {
         struct job *job = shard->jobs[i];
-        if (job->task.dead || (job->state == JOB_ENDED && job->end == TASK_DONE))
+        if (job->task.dead || (job->state == JOB_ENDED && job->end == TASK_DONE) ||
+            (only_account_mails && !(job->stuck && mail_is_about_account (mail_task_news (&job->task)))))
             continue;
         pending++;
         if (job->task.kind == MAITRED_TASK_KIND_WEBHOOK || job->stuck)
             jobs[count++] = job;
     }
-    if (pending > CROWDED_TASKS && queues != NULL && backlogs != NULL) {
-        size_t providers = group (jobs, count, queues, backlogs);
-        for (struct job *job; pending > CROWDED_TASKS && (job = take_excess (backlogs, providers)) != NULL;)
+    if (pending > limit && queues != NULL && backlogs != NULL) {
+        size_t providers = group (jobs, count, (long) limit, queues, backlogs);
+        for (struct job *job; pending > limit && (job = take_excess (backlogs, providers)) != NULL;)
             if (job_recall (shard->worker, job)) {
                 abandon (shard->worker, job);
                 pending--;
@@ -119,4 +130,10 @@ void overflow_shed (struct shard *shard)
     free (backlogs);
     free (queues);
     free (jobs);
+}
+
+void overflow_shed (struct shard *shard)
+{
+    shed (shard, STUCK_ACCOUNT_MAILS, true);
+    shed (shard, CROWDED_TASKS, false);
 }

@@ -501,6 +501,8 @@ void shard_ended (const struct worker *worker, struct job *job)
         char id[MAITRE_ID_TEXT_SIZE];
         maitre_id_format (&task->task, id);
         worker_say ("task %s is abandoned: %s", id, job->error);
+        if (mail_is_dropped_on_failure (mail_task_news (task)))
+            job->end = TASK_DONE;
     }
     task->error = job->error;
 }

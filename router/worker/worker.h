@@ -319,7 +319,8 @@ enum task_end webhook_run (struct run *run, const struct maitred_task *task);
 void webhook_hear (struct heard *heard);
 enum task_end mail_run (struct run *run, const struct maitred_task *task);
 /* Sends a mail about an account within the limits. */
-enum task_end mail_deliver (struct run *run, const char *to, bool is_confirmed, const struct mail_about *about);
+enum task_end mail_deliver (struct run *run, const struct maitred_task *task, const char *to, bool is_confirmed,
+    const struct mail_about *about);
 enum task_end mail_account_run (struct run *run, const struct maitred_task *task, enum mail_news news);
 /* Writes the mail, with its business's logo and legal texts if it goes to a guest. NULL: run->error says why. */
 char *mail_branded_text (struct run *run, const struct mail_about *content);
@@ -357,7 +358,7 @@ enum task_end mail_deliver_to_customer (
 enum task_end mail_deliver_to_business (struct run *run, const struct mail_about *about);
 bool mail_task_is_notification (const struct maitred_task *task);
 /* Through the operator's server, to this address. */
-enum task_end mail_send (struct run *run, const char *to, const char *text);
+enum task_end mail_send (struct run *run, const char *to, const char *text, bool anybody_can_cause);
 /* Sets the removed items of a mail about a reservation. False: the cluster did not answer. */
 bool mail_removed_find (struct run *run, struct mail_about *about);
 /* Begins a mail and abandons it. False, with run->error set: the server does not take mail. */

@@ -40,12 +40,15 @@ enum mail_news {
     MAIL_APPROVED = 'h', /* the request has become a hold */
     MAIL_REMINDER = 'R',
     MAIL_RESET = 'P',   /* node/services/accounts/auth/auth_forgot.c makes this task */
-    MAIL_CONFIRM = 'V', /* auth_mail.c beside it makes these eight */
+    MAIL_CONFIRM = 'V', /* auth_mail.c beside it makes these eleven */
     MAIL_INVITATION = 'J',
     MAIL_REGISTER = '1',
     MAIL_ADDRESS = '2',
     MAIL_LISTED = '3',
     MAIL_NOT_LISTED = '4',
+    MAIL_IDENTITY = '5',
+    MAIL_LOCKED = '6',
+    MAIL_DELETED = '7',
     MAIL_PASSWORD = 'W',
     MAIL_FACTOR = 'T',
     MAIL_CONFLICTS = 'K',     /* to the business; node/services/inventory/portal/portal_sync.c makes this task */
@@ -77,11 +80,30 @@ static inline bool mail_is_notification (enum mail_news news)
            news == MAIL_NOTIFY_DECLINED || news == MAIL_NOTIFY_JOINED;
 }
 
+static inline bool mail_is_account_link (enum mail_news news)
+{
+    return news == MAIL_RESET || news == MAIL_CONFIRM || news == MAIL_INVITATION || news == MAIL_REGISTER;
+}
+
 static inline bool mail_is_about_account (enum mail_news news)
 {
-    return news == MAIL_RESET || news == MAIL_CONFIRM || news == MAIL_INVITATION || news == MAIL_PASSWORD ||
-           news == MAIL_FACTOR || news == MAIL_REGISTER || news == MAIL_ADDRESS || news == MAIL_LISTED ||
-           news == MAIL_NOT_LISTED;
+    return mail_is_account_link (news) || news == MAIL_PASSWORD || news == MAIL_FACTOR || news == MAIL_ADDRESS ||
+           news == MAIL_LISTED || news == MAIL_NOT_LISTED || news == MAIL_IDENTITY || news == MAIL_LOCKED ||
+           news == MAIL_DELETED;
+}
+
+/* MAIL_NONE for a task of another kind. */
+static inline enum mail_news mail_task_news (const struct maitred_task *task)
+{
+    if (task->kind != MAITRED_TASK_KIND_MAIL)
+        return MAIL_NONE;
+    return task->data.len > 0 ? *(const uint8_t *) task->data.data : MAIL_BOOKED;
+}
+
+/* Its task has the address of somebody without an account, so it is not kept among the dead tasks. */
+static inline bool mail_is_dropped_on_failure (enum mail_news news)
+{
+    return news == MAIL_REGISTER || news == MAIL_DELETED;
 }
 
 struct mail_sender {
@@ -400,6 +422,10 @@ enum mail_word {
     MAIL_WORD_MEMBERSHIP_TEXT,
     MAIL_WORD_PASSWORD,
     MAIL_WORD_FACTOR,
+    MAIL_WORD_NEW_IDENTITY,
+    MAIL_WORD_LOCKED,
+    MAIL_WORD_LOCKED_TEXT,
+    MAIL_WORD_DELETED,
     MAIL_WORD_NOT_YOU,
     MAIL_WORD_IDENTITY,
     MAIL_WORD_LEGAL,

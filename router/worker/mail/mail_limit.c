@@ -52,15 +52,16 @@ static uint64_t hash (const struct mail_limit *limit, const void *data, size_t l
 
 /* ---- mails to an address */
 
-/* Spellings that usually reach the same mailbox count together: capitals, dots and a "+tag". */
+/* Spellings that usually reach the same mailbox count together: capitals, and before the "@" dots and a "+tag". */
 static uint64_t hash_address (const struct mail_limit *limit, const char *address, bool has_account)
 {
     char plain[ADDRESS_BYTES_MAX] = {has_account ? 'u' : 'g'};
     size_t len = 1;
-    bool in_tag = false;
+    bool in_tag = false, in_domain = false;
     for (const char *c = address; *c != '\0' && len < sizeof plain; c++) {
         in_tag = *c == '+' || (in_tag && *c != '@');
-        if (!in_tag && *c != '.')
+        in_domain = in_domain || *c == '@';
+        if (in_domain || (!in_tag && *c != '.'))
             plain[len++] = *c >= 'A' && *c <= 'Z' ? (char) (*c - 'A' + 'a') : *c;
     }
     return hash (limit, plain, len);
@@ -147,7 +148,11 @@ static size_t list_quotas (const struct mail_charge *mail, struct quota quotas[Q
     if (mail->purpose >= MAIL_FOR_RESET) { /* about an account */
         quotas[0] = quota_of (mail, "all", NULL, NULL,
             mail->purpose == MAIL_FOR_REGISTRATION ? MAIL_LIMIT_REGISTRATIONS : MAIL_LIMIT_RESETS, 0);
-        return 1;
+        if (mail->purpose != MAIL_FOR_UNCONFIRMED || maitre_id_is_zero (&mail->customer))
+            return 1;
+        const struct mail_charge to_anybody = {.purpose = mail->purpose, .to = ""};
+        quotas[1] = quota_of (&to_anybody, "sender", NULL, &mail->customer, MAIL_LIMIT_UNCONFIRMED, 0);
+        return 2;
     }
     const struct maitre_id *customer = mail->has_account ? &mail->customer : NULL;
     const struct maitre_id *owner = maitre_id_is_zero (&mail->owner) ? &mail->provider : &mail->owner;

@@ -25,8 +25,9 @@
 #define MAIL_LIMIT_CUSTOMER_TOTAL 200 /* from all providers together */
 #define MAIL_LIMIT_BUSINESS_TOTAL 3000
 #define MAIL_LIMIT_REGISTRATIONS 10
-#define MAIL_LIMIT_RESETS 60 /* for all accounts together */
-#define MAIL_LIMIT_FIRST 3   /* mails of one customer and provider that may use the reserves */
+#define MAIL_LIMIT_RESETS 60      /* for all accounts together */
+#define MAIL_LIMIT_UNCONFIRMED 20 /* that one account causes, to all addresses that it has not confirmed */
+#define MAIL_LIMIT_FIRST 3        /* mails of one customer and provider that may use the reserves */
 
 /* A notice to a confirmed address has a purpose of its own, so that a stranger's account cannot use up its total. */
 enum mail_purpose {
@@ -48,7 +49,7 @@ struct mail_charge {
     const char *to;
     struct maitre_id provider; /* zero for a reset link */
     struct maitre_id owner;    /* of the provider; zero if it has none */
-    struct maitre_id customer; /* whose booking or order it is; ignored without an account */
+    struct maitre_id customer; /* whose booking, order or account it is; ignored without an account */
     bool has_account;
     uint32_t mails_per_day; /* the provider's, 0 for the default */
 };

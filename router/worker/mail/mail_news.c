@@ -23,6 +23,9 @@ const char *mail_news_name (enum mail_news news)
     case MAIL_CONFIRM:
     case MAIL_PASSWORD:
     case MAIL_FACTOR:
+    case MAIL_IDENTITY:
+    case MAIL_LOCKED:
+    case MAIL_DELETED:
     case MAIL_REGISTER:
     case MAIL_ADDRESS:
     case MAIL_LISTED:

@@ -65,3 +65,12 @@ enum mail_refusal mail_refusal_read (const char *command, const char *reply)
                             "unknown recipient", "invalid recipient", "unrouteable address"));
     return at_recipient && is_unknown ? MAIL_REFUSAL_RECIPIENT : MAIL_REFUSAL_UNCLEAR;
 }
+
+bool mail_refusal_defers_recipient (const char *command, const char *reply, bool accepts_others)
+{
+    if (strcmp (command, "RCPT") != 0 || reply[0] != '4' || mail_refusal_read (command, reply) == MAIL_REFUSAL_SENDER)
+        return false;
+    const char *text = reply + 3 + strspn (reply + 3, " -");
+    return has_status (text, LIST ("4.1.1", "4.1.2", "4.2.1", "4.2.2")) ||
+           (accepts_others && !mentions (text, LIST ("relay")));
+}

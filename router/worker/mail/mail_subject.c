@@ -74,6 +74,12 @@ enum mail_word mail_subject (const struct mail_about *about)
         return MAIL_WORD_LISTED;
     case MAIL_NOT_LISTED:
         return MAIL_WORD_NOT_LISTED;
+    case MAIL_IDENTITY:
+        return MAIL_WORD_NEW_IDENTITY;
+    case MAIL_LOCKED:
+        return MAIL_WORD_LOCKED;
+    case MAIL_DELETED:
+        return MAIL_WORD_DELETED;
     case MAIL_FACTOR:
         return MAIL_WORD_FACTOR;
     case MAIL_NOTIFY_BOOKED:
@@ -142,6 +148,8 @@ enum mail_word mail_account_text (const struct mail_about *about)
         return MAIL_WORD_REGISTER_TEXT;
     case MAIL_WORD_REGISTERED:
         return MAIL_WORD_REGISTERED_TEXT;
+    case MAIL_WORD_LOCKED:
+        return MAIL_WORD_LOCKED_TEXT;
     case MAIL_WORD_LISTED:
         return MAIL_WORD_LISTED_TEXT;
     case MAIL_WORD_NOT_LISTED:

@@ -166,6 +166,11 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
         "Ouvrez ce lien pour réserver comme membre. Il est valable une fois, pendant une semaine :",
     [MAIL_WORD_PASSWORD] = "Votre mot de passe a été modifié",
     [MAIL_WORD_FACTOR] = "Votre connexion en deux étapes a été modifiée",
+    [MAIL_WORD_NEW_IDENTITY] = "Votre connexion par un autre service a été modifiée",
+    [MAIL_WORD_LOCKED] = "Votre compte a été bloqué",
+    [MAIL_WORD_LOCKED_TEXT] =
+        "Vous ne pourrez pas vous connecter tant que l’administrateur du site ne l’aura pas débloqué.",
+    [MAIL_WORD_DELETED] = "Votre compte a été supprimé",
     [MAIL_WORD_NOT_YOU] = "Si ce n’était pas vous, contactez immédiatement l’administrateur du site.",
     [MAIL_WORD_IDENTITY] = "Un compte associé auprès de ce service peut encore se connecter",
     [MAIL_WORD_LEGAL] = "Conditions et confidentialité",

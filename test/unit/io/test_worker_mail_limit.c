@@ -145,6 +145,30 @@ static void test_worker_mail_limit__message_notices_leave_the_mails_about_a_book
     mail_limit_destroy (&limit);
 }
 
+static void test_worker_mail_limit__the_dots_of_a_domain_count (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    assert_int_equal (take_all (limit, "ann@ex.ample.com", false, 0, 5), MAIL_LIMIT_GUESTS);
+    assert_int_equal (take_all (limit, "ann@example.com", false, 0, 5), MAIL_LIMIT_GUESTS);
+    mail_limit_destroy (&limit);
+}
+
+static void test_worker_mail_limit__an_account_mails_few_strangers (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    char address[40];
+    struct mail_charge mail = {.purpose = MAIL_FOR_UNCONFIRMED, .to = address, .customer = {{1}}};
+    for (unsigned i = 0; i <= MAIL_LIMIT_UNCONFIRMED; i++) {
+        snprintf (address, sizeof address, "%u@example.com", i);
+        assert_int_equal (mail_limit_admit (limit, &mail, 5), i < MAIL_LIMIT_UNCONFIRMED);
+    }
+    mail.customer.b[0] = 2;
+    assert_true (mail_limit_admit (limit, &mail, 5));
+    mail_limit_destroy (&limit);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -154,6 +178,8 @@ int main (void)
         cmocka_unit_test (test_worker_mail_limit__no_single_party_uses_up_an_address),
         cmocka_unit_test (test_worker_mail_limit__an_unchanged_booking_is_a_repeat),
         cmocka_unit_test (test_worker_mail_limit__message_notices_leave_the_mails_about_a_booking),
+        cmocka_unit_test (test_worker_mail_limit__the_dots_of_a_domain_count),
+        cmocka_unit_test (test_worker_mail_limit__an_account_mails_few_strangers),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
