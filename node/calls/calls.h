@@ -276,6 +276,8 @@ void ended_tokens_load (struct calls *calls);
 void ended_tokens_poll (struct calls *calls);
 /* Replaces the answer to a client's reader whose token ended, or lost a role, while it waited. */
 void ended_tokens_check_reader (const struct calls *calls, const struct call *call, struct route_answer *answer);
+/* Whether the caller is a user whose token has ended. */
+bool ended_tokens_has (const struct calls *calls, const struct call *call);
 /* True when the answer says that tokens are worth less from now on: the system shard is told, and then `send` is called as the call's own
  * `answered` would be. So who reads the answer can rely on it: nodes that hear the system shard take such a token for half a second at
  * most. Without the system shard it ends by itself. */

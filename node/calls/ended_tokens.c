@@ -1,4 +1,5 @@
 /* Tokens that ended before they expired: told to the system shard after a change of a user, and read from it twice a second. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/calls/calls.h"
@@ -91,13 +92,24 @@ void ended_tokens_load (struct calls *calls)
     free (content);
 }
 
-void ended_tokens_check_reader (const struct calls *calls, const struct call *call, struct route_answer *answer)
+static struct identity_claims claims_of (const struct call *call)
 {
-    struct identity_claims claims = {.principal = call->principal.id,
+    return (struct identity_claims){.principal = call->principal.id,
         .kind = call->principal.kind,
         .roles = call->principal.roles,
         .issued_ms = call->token_issued_ms,
         .session = call->token_session};
+}
+
+bool ended_tokens_has (const struct calls *calls, const struct call *call)
+{
+    struct identity_claims claims = claims_of (call);
+    return claims.kind == PRINCIPAL_KIND_USER && !identity_ended_judge (calls->identity, &claims);
+}
+
+void ended_tokens_check_reader (const struct calls *calls, const struct call *call, struct route_answer *answer)
+{
+    struct identity_claims claims = claims_of (call);
     if (!identity_ended_judge (calls->identity, &claims))
         *answer = (struct route_answer){.status = STATUS_UNAUTHENTICATED,
             .reason = identity_reason_name (IDENTITY_TOKEN_REVOKED),
@@ -118,6 +130,7 @@ struct late {
     struct call call;
     struct route_answer answer;
     uint8_t body[BODY_BYTES_MAX];
+    char reason[BODY_BYTES_MAX], message[BODY_BYTES_MAX]; /* of a refusal */
 };
 
 static bool read_answer (const struct call *call, const struct route_answer *answer, struct end_tokens_request *request)
@@ -125,9 +138,18 @@ static bool read_answer (const struct call *call, const struct route_answer *ans
     struct set_role_reply roles;
     struct change_password_reply password;
     struct revoke_sessions_reply sessions;
-    if (answer->status != STATUS_OK || answer->body.len > BODY_BYTES_MAX)
+    struct refusal reused;
+    const enum status ends_with =
+        call->method->number == METHOD_NUMBER_AUTH_REFRESH ? STATUS_UNAUTHENTICATED : STATUS_OK;
+    if (answer->status != ends_with || answer->body.len > BODY_BYTES_MAX)
         return false;
     switch (call->method->number) {
+    case METHOD_NUMBER_AUTH_REFRESH:
+        if (codec_decode (&refusal_type, answer->body, CODEC_STRICT, NULL, &reused, NULL) != STATUS_OK)
+            return false;
+        *request = (struct end_tokens_request){
+            .id = identity_session_name (&reused.user, &reused.session), .at_ms = reused.ended_ms, .ends = true};
+        return reused.has_ended_ms;
     case METHOD_NUMBER_AUTH_SET_ROLE:
     case METHOD_NUMBER_AUTH_LOCK:
     case METHOD_NUMBER_AUTH_DELETE_USER:
@@ -192,6 +214,12 @@ bool ended_tokens_tell (
     late->call.attempt = NULL;
     memcpy (late->body, answer->body.data, answer->body.len);
     late->answer.body = bytes_of (late->body, answer->body.len);
+    if (answer->status != STATUS_OK) {
+        snprintf (late->reason, sizeof late->reason, "%s", answer->reason != NULL ? answer->reason : "");
+        snprintf (late->message, sizeof late->message, "%s", answer->message != NULL ? answer->message : "");
+        late->answer.reason = late->reason;
+        late->answer.message = late->message;
+    }
     /* The same change told twice is one: the id follows from it. */
     own->request_id = id_make (
         request.at_ms, id_hash (&call->request_id), checksum64 (call->method->number, id_bytes (&call->request_id)));

@@ -162,6 +162,10 @@ static flow_step *first_step (const struct calls *calls, const struct call *call
         return by_gateway ? flow_login_by_identity : refuse_no_gateway;
     case METHOD_NUMBER_AUTH_LINK_IDENTITY:
         return by_gateway ? flow_link_identity : refuse_no_gateway;
+    case METHOD_NUMBER_AUTH_UNLINK_IDENTITY:
+        return calls->core->rules >= RULES_6 ? flow_unlink_identity : NULL;
+    case METHOD_NUMBER_AUTH_REVOKE:
+        return ended_tokens_has (calls, call) ? flow_revoke_again : NULL;
     case METHOD_NUMBER_AUTH_SAVE_BOOKING:
         return flow_save_booking;
     case METHOD_NUMBER_AUTH_START_REGISTRATION:

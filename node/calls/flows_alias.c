@@ -47,8 +47,10 @@ static void entry_read (struct flow *flow)
 static void resolve (struct flow *flow, flow_step *then)
 {
     flow->alias.resolved = then;
-    flow_ask (
-        flow, METHOD_NUMBER_AUTH_FIND_ALIAS, &(struct find_alias_request){.alias = digest_of (flow)}, NULL, entry_read);
+    struct find_alias_request request = {.alias = digest_of (flow),
+        .has_link = flow->alias.has_link,
+        .link = bytes_of (flow->alias.link, sizeof flow->alias.link)};
+    flow_ask (flow, METHOD_NUMBER_AUTH_FIND_ALIAS, &request, NULL, entry_read);
 }
 
 /* ---- claiming for flow->user, whose record has the alias. Afterwards, the entry names whoever holds it. */
@@ -78,8 +80,10 @@ static void put_entry (struct flow *flow)
         .has_alias = true,
         .alias = digest_of (flow),
         .has_version = true,
-        .version = flow->alias.entry.version};
-    if (flow->alias.is_held)
+        .version = flow->alias.entry.version,
+        .has_link = flow->alias.has_link,
+        .link = bytes_of (flow->alias.link, sizeof flow->alias.link)};
+    if (flow->alias.is_held || flow->alias.entry.link_used)
         flow->step = flow->alias.claimed;
     else
         flow_ask (flow, METHOD_NUMBER_AUTH_PUT_ALIAS, &request,
@@ -166,12 +170,12 @@ static bool take_as_login (struct flow *flow, struct bytes email)
     return true;
 }
 
-/* An unknown address gets a login that nobody has, so that the answer and its time are those of a known one. */
+/* An unknown address gets a login that nobody has, so that the answer and its time are those of a known one.
+ * It is always the same, because event cursors show which shard was asked. */
 static void resolve_email (struct flow *flow, flow_step *then)
 {
-    uint8_t random[ID_SIZE];
-    randombytes_buf (random, sizeof random);
-    sodium_bin2hex (flow->login, sizeof flow->login, random, sizeof random);
+    _Static_assert(sizeof flow->login >= IDENTITY_EMAIL_PROOF_SIZE, "an expired proof serves as the keyed hash");
+    identity_email_prove (flow->calls->identity, digest_of (flow), 0, flow->login);
     resolve (flow, then);
 }
 
@@ -314,6 +318,11 @@ static void identity_resolved (struct flow *flow)
 
 void flow_login_by_identity (struct flow *flow)
 {
+    struct profile *profile = &flow->request.identity_login.profile;
+    if (alias_looks_like_email (profile->name)) { /* others would see it as the name, and in the login */
+        profile->has_name = false;
+        profile->name.len = 0;
+    }
     (void) alias_digest_identity (&flow->request.identity_login.identity, flow->alias.digest);
     resolve (flow, identity_resolved);
 }
@@ -336,13 +345,21 @@ static void link_claimed (struct flow *flow)
     if (is_holder (flow) &&
         codec_encode (&register_reply_type, &reply, flow->answer, sizeof flow->answer, &flow->answer_len) == STATUS_OK)
         flow_finish (flow);
+    else if (flow->call->method->number == METHOD_NUMBER_AUTH_REGISTER && !flow->replayed) /* another was quicker */
+        flow_ask (flow, METHOD_NUMBER_AUTH_DELETE_USER, &(struct delete_user_request){.login = flow->alias.claimant},
+            NULL, refuse_taken);
     else
         refuse_taken (flow);
 }
 
+static void identity_claimed (struct flow *flow)
+{
+    flow_end_identity_tokens (flow, link_claimed);
+}
+
 static void linked (struct flow *flow)
 {
-    claim_for_answer (flow, flow->alias.kind, link_claimed);
+    claim_for_answer (flow, flow->alias.kind, flow->alias.kind == ALIAS_KIND_EMAIL ? link_claimed : identity_claimed);
 }
 
 static void link_if_free (struct flow *flow)
@@ -352,6 +369,9 @@ static void link_if_free (struct flow *flow)
     if (flow->alias.is_held && login_normalise (flow->alias.claimant, buffer, &login) == STATUS_OK &&
         !bytes_equal (login, bytes_text (flow->login)))
         refuse_taken (flow);
+    else if (flow->alias.entry.link_used && !flow->alias.is_held)
+        call_refuse (flow->calls, flow->call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
+            "this link was used already; ask for another one", 0);
     else if (flow->alias.kind == ALIAS_KIND_EMAIL)
         flow_pass (flow, linked);
     else
@@ -372,6 +392,9 @@ static void link_email (struct flow *flow, struct bytes login, const struct prov
     flow->alias.kind = ALIAS_KIND_EMAIL;
     flow->alias.claimant = login;
     (void) alias_digest_email (address->email, flow->alias.digest);
+    flow->alias.has_link = flow->calls->core->rules >= RULES_6 &&
+                           sodium_hex2bin (flow->alias.link, sizeof flow->alias.link,
+                               (const char *) address->proof.data, address->proof.len, NULL, NULL, NULL) == 0;
     if (identity_email_verify (flow->calls->identity, address->email, address->proof, clock_wall_ms ()))
         resolve (flow, link_if_free);
     else

@@ -41,6 +41,8 @@ struct flow {
         struct change_email_request change;
         struct prove_email_request prove;
         struct decide_application_request decide;
+        struct login_request unlink;
+        struct revoke_sessions_request revoke;
     } request;
     size_t answer_len;
     uint8_t answer[2048]; /* the last one that was not of the type `empty` */
@@ -52,7 +54,15 @@ struct flow {
         bool is_held;          /* by the entry's user, whose login is in `login` */
         struct bytes claimant; /* the login that asks for it */
         flow_step *resolved, *claimed;
+        bool has_link;
+        uint8_t link[LINK_NAME_LEN_MAX]; /* that proves the address */
     } alias;
+    struct {
+        struct id sessions[LIST_SESSIONS_REPLY_SESSIONS_COUNT_MAX];
+        size_t count;
+        uint64_t at_ms;
+        flow_step *then;
+    } ended;
     struct id user;
     char login[LOGIN_LEN_MAX + 1];
     unsigned conflicts;
@@ -75,9 +85,12 @@ bool flow_read (struct flow *flow, const struct codec_type *type, void *value);
 /* Answers the client with the last answer. */
 flow_step flow_finish;
 
-/* The first steps: flows_alias.c, flows_mail.c and flows_saved.c. */
+/* Ends the access tokens of the sessions that flow->user's former identity had. */
+void flow_end_identity_tokens (struct flow *flow, flow_step *then);
+
+/* The first steps. */
 flow_step flow_login_by_email, flow_forgot_by_email, flow_confirm_email, flow_claim_aliases, flow_login_by_identity,
     flow_link_identity, flow_save_booking, flow_prove_email, flow_register, flow_change_email, flow_start_registration,
-    flow_decide_application;
+    flow_decide_application, flow_unlink_identity, flow_revoke_again;
 
 #endif

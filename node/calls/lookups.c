@@ -16,6 +16,7 @@
  *   calendar.Export,              the account or API key of the link's maker: lookups_link.c
  *   catalog.CheckLink
  *   privacy.Export, auth.CloseAccount, and every call with the link from a mail: lookups_privacy.c
+ *   every call that names somebody else by a login that looks like an address: lookups_address.c
  */
 #include <stdlib.h>
 #include <string.h>
@@ -48,7 +49,7 @@ _Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question
 static void add_login (struct lookup *lookup, bool has_login, struct bytes login)
 {
     uint8_t buffer[LOGIN_LEN_MAX];
-    struct find_user_request user;
+    struct find_user_request user = {0};
     lookup->check = CHECK_LOGINS;
     if (has_login && login_normalise (login, buffer, &user.login) == STATUS_OK)
         add_question (lookup, METHOD_NUMBER_AUTH_FIND_USER, placement_hash_user (user.login), &user);
@@ -303,9 +304,17 @@ static bool keep_follower (struct calls *calls, const struct call *call, struct 
     return true;
 }
 
+/* The body may have a password. */
+static void destroy (struct lookup *lookup)
+{
+    explicit_bzero (lookup->body, lookup->len);
+    free (lookup);
+}
+
 bool lookups_start (struct calls *calls, struct call *call, struct bytes body, uint32_t hops)
 {
-    if (!needs_lookup (calls, call))
+    const bool has_checks = needs_lookup (calls, call), names_others = lookups_address_applies (calls, call);
+    if (!has_checks && !names_others)
         return keep_follower (calls, call, body, hops);
     if (call_is_by_mail_link (call) && keep_follower (calls, call, body, hops))
         return true;
@@ -316,10 +325,14 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
     }
     *lookup = (struct lookup){.next = calls->lookups, .call = call_token (calls, call), .hops = hops, .len = body.len};
     lookups_privacy_begin (lookup, call, body, calls->core->rules);
-    if (lookup->count == 0)
+    if (has_checks && lookup->count == 0)
         add_questions (lookup, call, body, calls->core);
-    if (lookup->count == 0) {
-        free (lookup);
+    if (body.len > 0)
+        memcpy (lookup->body, body.data, body.len);
+    if (names_others)
+        lookups_address_next (lookup, call, &calls->core->arena);
+    if (lookup->count == 0 && lookup->address.question.method == 0) {
+        destroy (lookup);
         if (call->method->number != METHOD_NUMBER_CATALOG_OPEN_PROVIDER)
             return false;
         /* Its shard relies on the claim, so it must never get there without one. */
@@ -327,7 +340,6 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
             "the request does not follow the schema of catalog.OpenProvider; correct it", 0);
         return true;
     }
-    memcpy (lookup->body, body.data, body.len);
     calls->lookups = lookup;
     calls->lookups_due = true;
     return true;
@@ -354,6 +366,10 @@ static void answered (void *asker, struct call *own, const struct route_answer *
     lookup->waiting = false;
     calls->lookups_due = true;
     struct call *call = call_find (calls, lookup->call);
+    if (call != NULL && lookup->address.question.method != 0) {
+        lookups_address_answered (calls, lookup, call, answer);
+        return;
+    }
     if (call != NULL && lookup->check == CHECK_SHORT_NAME) {
         short_name_answered (calls, lookup, call, answer);
         return;
@@ -500,7 +516,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     struct call *call = call_find (calls, lookup->call);
     if (call == NULL)
         return true;
-    if (lookup->asked == lookup->count) {
+    const bool checks_address = lookup->address.question.method != 0;
+    if (!checks_address && lookup->asked == lookup->count) {
         if (lookup->check == CHECK_SHORT_NAME)
             route_short_name (calls, call, lookup);
         else if (call->method->class == METHOD_FANOUT)
@@ -509,7 +526,7 @@ static bool step (struct calls *calls, struct lookup *lookup)
             route_write (calls, call, lookup);
         return true;
     }
-    const struct question *question = &lookup->questions[lookup->asked++];
+    const struct question *question = checks_address ? &lookup->address.question : &lookup->questions[lookup->asked++];
     struct call *own = call_own (calls, question->method, 0, answered, calls);
     if (own == NULL) {
         refuse_busy (calls, call);
@@ -560,7 +577,7 @@ void lookups_pump (struct calls *calls)
             refuse_busy (calls, follower); /* its retry is checked by itself */
         else if (follower != NULL)
             call_route (calls, follower, bytes_of (lookup->follower.body, lookup->follower.len), lookup->hops);
-        free (lookup);
+        destroy (lookup);
     }
 }
 
@@ -568,7 +585,7 @@ void lookups_close (struct calls *calls)
 {
     while (calls->lookups != NULL) {
         struct lookup *next = calls->lookups->next;
-        free (calls->lookups);
+        destroy (calls->lookups);
         calls->lookups = next;
     }
 }

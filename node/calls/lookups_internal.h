@@ -3,6 +3,7 @@
 #define MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 
 #include "node/calls/calls.h"
+#include "node/services/accounts/alias/alias_digest.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/link.h"
 #include "schemas/generated/members.h"
@@ -50,18 +51,33 @@ struct lookup {
         size_t len;
         uint8_t body[QUESTION_BYTES_MAX];
     } follower; /* a read with the write's request id, which must not overtake it */
+    struct {
+        size_t checked; /* of the request's logins */
+        uint8_t digest[ALIAS_DIGEST_BYTES];
+        struct question question; /* its method is 0 once all have passed */
+    } address;
     size_t len;
     uint8_t body[]; /* of the write */
 };
 
-static inline void add_question (struct lookup *lookup, uint32_t method, uint32_t hash, const void *request)
+static inline void set_question (struct question *question, uint32_t method, uint32_t hash, const void *request)
 {
-    struct question *question = &lookup->questions[lookup->count++];
     *question = (struct question){.method = method, .hash = hash};
     enum status status = codec_encode (
         method_by_number (method)->request, request, question->body, sizeof question->body, &question->len);
     maitre_assert (status == STATUS_OK);
 }
+
+static inline void add_question (struct lookup *lookup, uint32_t method, uint32_t hash, const void *request)
+{
+    set_question (&lookup->questions[lookup->count++], method, hash, request);
+}
+
+/* lookups_address.c. The last two set address.question. */
+bool lookups_address_applies (const struct calls *calls, const struct call *call);
+void lookups_address_next (struct lookup *lookup, const struct call *call, struct arena *arena);
+void lookups_address_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
 
 /* lookups_link.c. Each adds the next question, if there is one. */
 void lookups_link_begin (struct lookup *lookup, const struct call *call, const void *request);

@@ -89,6 +89,8 @@ static void note_attempt (struct engine *engine, const struct call *call, const 
         return;
     struct bytes account = bytes_of (attempt->account, attempt->account_len), address = bytes_text (attempt->address);
     bool registers = attempt->account_len == 0, fine = answer->status == STATUS_OK;
+    if (fine && call->method->number == METHOD_NUMBER_AUTH_START_REGISTRATION)
+        password_throttle_mailed (engine->throttle, core->now_ms, address);
     const char *costly = registers ? "LOGIN_TAKEN" : "BAD_CREDENTIALS";
     /* It tries two accounts, and may have checked the first. */
     bool is_cut_short = call->method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL &&
@@ -163,7 +165,8 @@ static void refuse_at_door (
 }
 
 /* These are repeated with the token that they ended, when their answer was lost; with an Idempotency-Key its request id is asked
- * for first. An ended token gains nothing by it: it can end more tokens, and change a password by knowing it. */
+ * for first. An ended token gains nothing by it: it can repeat its logout (flows_sessions.c), and change a password
+ * by knowing it. */
 static bool ends_its_own_token (const struct method *method)
 {
     return method->number == METHOD_NUMBER_AUTH_REVOKE || method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD ||
@@ -312,9 +315,12 @@ static bool throttle (struct engine *engine, const struct method *method, const 
     take_address (engine, request, attempt->address);
     if (method->number == METHOD_NUMBER_AUTH_REGISTER)
         account.len = 0;
-    uint32_t retry_after_ms = 0;
-    if (password_throttle_ask (
-            engine->throttle, core->now_ms, account, bytes_text (attempt->address), &retry_after_ms) == STATUS_OK) {
+    uint32_t retry_after_ms =
+        method->number == METHOD_NUMBER_AUTH_START_REGISTRATION
+            ? password_throttle_mail_wait_ms (engine->throttle, core->now_ms, bytes_text (attempt->address))
+            : 0;
+    if (retry_after_ms == 0 && password_throttle_ask (engine->throttle, core->now_ms, account,
+                                   bytes_text (attempt->address), &retry_after_ms) == STATUS_OK) {
         memcpy (attempt->account, account.data, account.len);
         attempt->account_len = account.len;
         attempt->request =

@@ -13,7 +13,7 @@
 #define TOKEN MINUTE_MS
 #define WAIT_MS_MAX 3600000 /* what a reply can tell */
 
-enum kind { PAIR, ACCOUNT, ADDRESS, REGISTRATION, KINDS };
+enum kind { PAIR, ACCOUNT, ADDRESS, REGISTRATION, MAIL, KINDS };
 
 struct bucket {
     uint64_t name; /* keyed hash of kind and text: its key */
@@ -52,6 +52,8 @@ enum status password_throttle_new (const struct password_throttle_limits *limits
     made->per_minute[ACCOUNT] = or_default (limits->account_per_minute, 100);
     made->burst[ADDRESS] = made->burst[REGISTRATION] = or_default (limits->address_burst, 100);
     made->per_minute[ADDRESS] = made->per_minute[REGISTRATION] = or_default (limits->address_per_minute, 100);
+    made->burst[MAIL] = 10 * made->burst[ADDRESS];
+    made->per_minute[MAIL] = (made->per_minute[ADDRESS] + 99) / 100;
     made->seed = limits->seed;
     uint32_t entries_max = or_default (limits->entries_max, 20000);
     if (entries_max < 3)
@@ -189,6 +191,19 @@ void password_throttle_right (
 {
     set_now (throttle, now_ms);
     look_or_make (throttle, &(struct who){PAIR, account, address})->known = true;
+}
+
+uint32_t password_throttle_mail_wait_ms (struct password_throttle *throttle, uint64_t now_ms, struct bytes address)
+{
+    set_now (throttle, now_ms);
+    return wait_ms (throttle, look (throttle, &(struct who){.kind = MAIL, .address = address}));
+}
+
+void password_throttle_mailed (struct password_throttle *throttle, uint64_t now_ms, struct bytes address)
+{
+    set_now (throttle, now_ms);
+    if (address.len > 0)
+        look_or_make (throttle, &(struct who){.kind = MAIL, .address = address})->tokens -= TOKEN;
 }
 
 uint32_t password_throttle_entries (const struct password_throttle *throttle)

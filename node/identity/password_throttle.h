@@ -54,6 +54,11 @@ void password_throttle_wrong (struct password_throttle *throttle, uint64_t now_m
 void password_throttle_right (
     struct password_throttle *throttle, uint64_t now_ms, struct bytes account, struct bytes address);
 
+/* Links to register go to any stranger, so their sender also has a slow budget: ten times address_burst, and then a
+ * hundredth of address_per_minute. The wait is 0 while it has some left. */
+uint32_t password_throttle_mail_wait_ms (struct password_throttle *throttle, uint64_t now_ms, struct bytes address);
+void password_throttle_mailed (struct password_throttle *throttle, uint64_t now_ms, struct bytes address);
+
 /* Buckets at hand, for metrics and tests. */
 uint32_t password_throttle_entries (const struct password_throttle *throttle);
 void password_throttle_check (const struct password_throttle *throttle);

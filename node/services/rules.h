@@ -46,7 +46,9 @@
  *   - an administrator's address for reset links outlasts a change of the profile
  *   - what portals show as taken is stored as claims, no longer as blocks (inventory/stock/claim.h)
  *   - owners choose what a feed's titles mean; changes of the set-up and check-ins warn
- *   - a waiting customer is asked again when time frees their limit */
+ *   - a waiting customer is asked again when time frees their limit
+ *   - a session knows how it began, and a mailed proof of an address works once
+ *   - the providers that have left a reservation are indexed, and exports have all that erasure removes */
 #define RULES_6 6
 
 #define RULES_NEWEST RULES_6

@@ -342,6 +342,59 @@ static void test_wedding__a_deletion_finishes_although_a_cancellation_begins_a_r
     assert_int_equal (deletion.stage, DELETION_STAGE_DONE);
 }
 
+static size_t count_messages (const struct principal *who, const struct id *id)
+{
+    struct privacy_export_reply page = {.has_next_message = true};
+    size_t count = 0;
+    for (int pages = 0; page.has_next_message && pages < 9; pages++) {
+        assert_ok (world_read (w, METHOD_NUMBER_PRIVACY_EXPORT, who,
+            &(struct privacy_request){.about = *id, .has_from_message = true, .from_message = page.next_message}));
+        world_reply (w, &privacy_export_reply_type, &page);
+        count += page.messages_count;
+    }
+    return count;
+}
+
+static void test_wedding__an_export_has_each_message_once (void **state)
+{
+    (void) state;
+    const struct id id = book_wedding (), talk = open_talk (&drummer, &id, &quartet).conversation;
+    w->unchecked = true;
+    for (int i = 0; i < 210; i++)
+        assert_ok (say (&drummer, talk));
+    assert_int_equal (count_messages (&alice, &id), 210);
+    assert_int_equal (count_messages (&host, &id), 210);
+    assert_int_equal (count_messages (&admin, &id), 0);
+}
+
+static int setup_version_5 (void **state)
+{
+    (void) state;
+    setup_under (RULES_5, 5);
+    barn = open_business (&host, 501, &hall);
+    quartet = open_business (&drummer, 502, &music);
+    return 0;
+}
+
+static void test_wedding__an_erasure_reaches_a_replaced_business (void **state)
+{
+    (void) state;
+    const struct id id = book_wedding (), talk = open_talk (&drummer, &id, &quartet).conversation;
+    struct read_messages_reply read;
+    assert_ok (say (&alice, open_talk (&alice, &id, &id).conversation));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice,
+        &(struct reserve_move_request){
+            .reservation = id, .items = &(struct reserve_item){.offer = hall, .first = TUESDAY}, .items_count = 1}));
+    if (services_rules (&w->state) < RULES_6)
+        world_raise (w, RULES_6);
+    pass_days (TUESDAY + 5);
+    assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &admin, &(struct privacy_request){.about = id}));
+    assert_ok (
+        world_read (w, METHOD_NUMBER_MESSAGE_READ, &drummer, &(struct read_messages_request){.conversation = talk}));
+    world_reply (w, &read_messages_reply_type, &read);
+    assert_true (read.messages_count == 1 && read.messages->text.len == 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -356,6 +409,10 @@ int main (void)
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
         TEST (a_deletion_finishes_although_a_cancellation_begins_a_refund),
+        TEST (an_export_has_each_message_once),
+        TEST (an_erasure_reaches_a_replaced_business),
+        cmocka_unit_test_setup_teardown (
+            test_wedding__an_erasure_reaches_a_replaced_business, setup_version_5, teardown),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

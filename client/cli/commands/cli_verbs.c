@@ -21,6 +21,8 @@ const struct verb verbs[] = {
         "maitre auth login alice --password-stdin --json"},
     {"auth", "refresh", METHOD_NUMBER_AUTH_REFRESH, "login session sequence refresh_token", NULL,
         "exchange a refresh token for new tokens", "maitre auth refresh alice SESSION 1 TOKEN --json"},
+    {"auth", "sessions", METHOD_NUMBER_AUTH_LIST_SESSIONS, "login", NULL, "list a user's open sessions",
+        "maitre auth sessions alice"},
     {"auth", "revoke", METHOD_NUMBER_AUTH_REVOKE, "login session", NULL, "end one session of a user, or all",
         "maitre auth revoke alice"},
     {"auth", "change-password", METHOD_NUMBER_AUTH_CHANGE_PASSWORD, "login", NULL,

@@ -103,6 +103,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
         .anonymous = true},
     [METHOD_NUMBER_AUTH_OPEN_SESSION] = {.apply = auth_open_session_apply, .prepare = auth_open_session_prepare},
     [METHOD_NUMBER_AUTH_SAVE_BOOKING] = {.apply = auth_save_booking_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_AUTH_LIST_SESSIONS] = {.read = auth_list_sessions_read},
     [METHOD_NUMBER_AUTH_LIST_SAVED_BOOKINGS] = {.read = auth_list_saved_read},
     [METHOD_NUMBER_PRIVACY_EXPORT] = {.read = person_export_booking_read},
     [METHOD_NUMBER_PRIVACY_ERASE] = {.apply = person_erase_booking_apply},

@@ -198,7 +198,7 @@ void session_tell (struct exchange *exchange)
 {
     struct token_claims claims = {0};
     const struct session *session = exchange->session;
-    char id[ID_TEXT_LEN + 1], until[WHEN_TEXT_SIZE];
+    char id[ID_TEXT_LEN + 1], own[ID_TEXT_LEN + 1], until[WHEN_TEXT_SIZE];
     int cards = exchange->gateway->options.cards;
     const char *issuer = exchange->gateway->options.oidc.issuer;
     if (session == NULL || session->ended || !read_claims (session->access, &claims)) {
@@ -214,10 +214,11 @@ void session_tell (struct exchange *exchange)
             json_array_append_new (roles, json_string (role_enum.values[i].name));
     }
     id_format (&claims.principal, id);
+    id_format (&session->id, own);
     when_write (session->expires_ms, until);
     answer_json (exchange, MHD_HTTP_OK,
-        json_pack ("{s:s, s:s, s:o, s:s, s:b, s:s*}", "login", session->login, "user", id, "roles", roles,
-            "access_expires_at", until, "cards", cards, "oidc_issuer", issuer),
+        json_pack ("{s:s, s:s, s:s, s:o, s:s, s:b, s:s*}", "login", session->login, "user", id, "session", own, "roles",
+            roles, "access_expires_at", until, "cards", cards, "oidc_issuer", issuer),
         "application/json");
     answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
 }

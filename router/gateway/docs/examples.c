@@ -48,6 +48,7 @@ static const struct {
     {"set_profile", "{'login': 'ann', 'profile': {'name': 'Ann Daly', 'telephone': '01632 960001', 'addresses': ['12 "
                     "Harbour Lane'],"
                     " 'language': 'en-GB'}, 'version': 0}"},
+    {"list_sessions", "{'login': 'ann'}"},
     {"get_profile", "{'login': 'ann'}"},
     {"check_password", "{'login': 'eve', 'password': 'walnut ferry lantern'}"},
     {"enable_factor",

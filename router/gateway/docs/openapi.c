@@ -303,6 +303,7 @@ static const char components[] =
     "\"type\":\"object\",\"required\":[\"login\",\"roles\"],\"properties\":{\"login\":{\"type\":[\"string\",\"null\"]},"
     "\"user\":{\"type\":\"string\"},\"roles\":{\"type\":\"array\",\"items\":{\"type\":\"string\"}},"
     "\"access_expires_at\":{\"type\":\"string\",\"format\":\"date-time\"},"
+    "\"session\":{\"type\":\"string\",\"description\":\"the id of this session\"},"
     "\"oidc_issuer\":{\"type\":\"string\",\"description\":\"the OpenID Connect provider, if there is one\"},"
     "\"cards\":{\"type\":\"boolean\","
     "\"description\":\"whether card payments are accepted\"}}}}}},\"Problem\":{\"description\":\"What "

@@ -148,6 +148,7 @@ const walk = [
   }],
   ["auth.ForgotPassword", everybody, fresh ()],
   ["auth.IssueReset", "oa", () => ({ user: ids.c, code: random (16) }), { fine: ["NO_RESET_REQUEST"] }],
+  ["auth.ListSessions", "coa", () => ({ login: logins.c })],
   ["auth.GetProfile", "coa", () => ({ login: logins.c })],
   ["auth.GetContact", "coa", () => ({ user: ids.c })],
   ["auth.SetProfile", "ca", () => ({ login: logins.c, profile: { name: "Walk" } })],

@@ -235,7 +235,7 @@ test ("every example does what it says", async () => {
   assert.equal ((await send ("strike_dish")).json.total_minor, 900);
   assert.equal ((await send ("list_folio")).json.entries[0].opening, true);
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
-  for (const name of ["claim_aliases", "save_booking", "list_saved_bookings"])
+  for (const name of ["claim_aliases", "save_booking", "list_saved_bookings", "list_sessions"])
     await send (name);
   await send ("enter_money", admin);
   await send ("set_card_account", admin);

@@ -83,6 +83,10 @@ export const privacyRoutes = {
     const { login } = await person ();
     return { path: "/v1/login/unlink", body: { login, password }, wrong: { body: { login, password: "guess" }, code: 401 } };
   },
+  list_sessions: async () => {
+    const { login, token } = await person ();
+    return { path: `/v1/users/${login}/sessions`, token, wrong: { path: "/v1/users/nobody/sessions", code: 403 } };
+  },
   claim_aliases: ofOwnAccount ("aliases", { repeats: false, nobody: 403 }),
   save_booking: ofOwnAccount ("bookings", { body: { booking: nowhere } }),
   list_saved_bookings: ofOwnAccount ("bookings"),

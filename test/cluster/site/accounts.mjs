@@ -455,3 +455,16 @@ task ("N5: an applicant gets each decision by mail", () => withMail (async mailT
   await decide ({ decision: "approve" });
   await see (await visit ((await mailTo (email, "Set up your business")).links[0], { user }), "Create my business");
 }));
+
+task ("a user sees their other sessions, and ends them", async () => {
+  const user = await account ();
+  for (let i = 0; i < 2; i++) await post ("/v1/login", { login: user.login, password });
+  const page = await visit ("/login?back=/account", { viewport: phone });
+  await logIn (page, user.login);
+  await see (page, "End all other sessions");
+  await checkPage (page, "accounts-sessions");
+  await press (page, "End all other sessions");
+  await see (page, "You are not logged in anywhere else.");
+  await until (async () => (await call ("GET", "/v1/me", { token: user.token })).status === 401, "the token ends");
+  assert.equal ((await page.request.get ("/v1/me")).status (), 200);
+});

@@ -280,6 +280,21 @@ static void test_password_throttle__is_bounded (void **state)
     assert_null (throttle);
 }
 
+static void test_password_throttle__links_to_register_have_a_slow_budget (void **state)
+{
+    (void) state;
+    struct password_throttle *throttle = NULL;
+    const struct bytes sender = BYTES_LITERAL ("192.0.2.1");
+    assert_int_equal (password_throttle_new (&(struct password_throttle_limits){0}, &throttle), STATUS_OK);
+    for (int i = 0; i < 1000; i++) {
+        assert_int_equal (password_throttle_mail_wait_ms (throttle, 5, sender), 0);
+        password_throttle_mailed (throttle, 5, sender);
+    }
+    assert_int_equal (password_throttle_mail_wait_ms (throttle, 5, sender), 60000);
+    assert_int_equal (password_throttle_mail_wait_ms (throttle, 5, BYTES_LITERAL ("192.0.2.2")), 0);
+    password_throttle_destroy (&throttle);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -293,6 +308,7 @@ int main (void)
         cmocka_unit_test (test_password_throttle__wide_limits_hold_for_strangers_only),
         cmocka_unit_test (test_password_throttle__only_what_was_judged_counts),
         cmocka_unit_test (test_password_throttle__is_bounded),
+        cmocka_unit_test (test_password_throttle__links_to_register_have_a_slow_budget),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -2,6 +2,10 @@
 
 #include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
+#include "node/services/base/rows.h"
+
+#define CLOCKS_AGREE_MS 60000
+#define LINK_KEPT_MS 86400000 /* beyond its expiry, which each node judges by its own clock */
 
 static struct key entry_key (struct bytes digest)
 {
@@ -37,12 +41,32 @@ static void drop (struct service_call *call, const struct alias_entry *entry)
     service_remove (call, &owner);
 }
 
+static struct key link_key (struct bytes link)
+{
+    struct key key = key_table (TABLE_USED_LINK);
+    key_bytes (&key, link);
+    return key;
+}
+
+/* It removes expired links faster than it adds new ones. */
+static void use_link (struct service_call *call, struct bytes link)
+{
+    struct key key = link_key (link), at = {.len = 0};
+    for (int removed = 0; removed < 2 && rows_next (call->state, key_table (TABLE_USED_LINK), &at) &&
+                          bytes_get_u64 (at.b + 1) + LINK_KEPT_MS < call->time_ms;
+         removed++)
+        service_remove (call, &at);
+    service_mark (call, &key);
+}
+
 void alias_find_read (struct service_call *call)
 {
     const struct find_alias_request *request = call->request;
     if (!auth_is_node (call))
         return;
     struct alias_entry entry = load (call, request->alias);
+    const struct key link = link_key (request->link);
+    entry.has_link_used = entry.link_used = request->has_link && service_exists (call, &link);
     service_reply_ok (call, &alias_entry_type, &entry);
 }
 
@@ -64,6 +88,8 @@ void alias_put_apply (struct service_call *call)
     if (before.version != 0)
         drop (call, &before);
     drop (call, &entry);
+    if (request->has_link)
+        use_link (call, request->link);
     if (request->has_alias) {
         struct key key = entry_key (request->alias), owner = owner_key (&entry);
         service_store (call, &key, &alias_entry_type, &entry);
@@ -87,6 +113,9 @@ void alias_get_read (struct service_call *call)
     }
     struct get_aliases_reply reply = {
         .login = user.login, .has_email = user.has_confirmed_email, .has_identity = user.has_identity};
+    reply.has_ended_sessions =
+        user.has_ended_sessions && call->time_ms < user.ended_sessions.at_ms + AUTH_ACCESS_TTL_MS + CLOCKS_AGREE_MS;
+    reply.ended_sessions = user.ended_sessions;
     if (reply.has_email)
         reply.email = alias_digest_email (auth_login_email (&user), email);
     if (reply.has_identity)

@@ -14,6 +14,7 @@
  *   2. PutAlias names the version of the entry that was resolved, so only one of two concurrent claims succeeds.
  *   3. A user has at most one entry of each kind. TABLE_ALIAS_OF names it.
  *   4. Only nodes read the directory.
+ *   5. A claim uses up its mailed link. TABLE_USED_LINK has the link until it has expired, and nothing of its address.
  */
 #ifndef MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_H
 #define MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_H

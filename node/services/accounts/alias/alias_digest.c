@@ -37,3 +37,17 @@ struct bytes alias_digest_identity (const struct external_identity *identity, ui
     crypto_hash_sha256 (out, text, 1 + len);
     return bytes_of (out, ALIAS_DIGEST_BYTES);
 }
+
+bool alias_same_email (struct bytes one, struct bytes other)
+{
+    uint8_t first[ALIAS_DIGEST_BYTES], second[ALIAS_DIGEST_BYTES];
+    return bytes_equal (alias_digest_email (one, first), alias_digest_email (other, second));
+}
+
+bool alias_looks_like_email (struct bytes text)
+{
+    for (size_t i = 1; i + 1 < text.len; i++)
+        if (text.data[i] == '@' && !is_blank (text.data[i - 1]) && !is_blank (text.data[i + 1]))
+            return true;
+    return false;
+}

@@ -13,4 +13,10 @@
 struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BYTES]);
 struct bytes alias_digest_identity (const struct external_identity *identity, uint8_t out[ALIAS_DIGEST_BYTES]);
 
+/* The one comparison of addresses, and of logins that look like them. */
+bool alias_same_email (struct bytes one, struct bytes other);
+
+/* Whether the text has an "@" within a word. */
+bool alias_looks_like_email (struct bytes text);
+
 #endif

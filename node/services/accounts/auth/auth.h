@@ -67,13 +67,14 @@ service_prepare auth_code_prepare;
 /* What is stored of a random code, in the arena. */
 struct bytes auth_digest (struct service_call *call, struct bytes code);
 
-/* Stores a user whose credentials have changed, ends their sessions, and answers. */
-void auth_finish_change (struct service_call *call, const struct user_record *user);
+/* ---- auth_change.c */
 
-uint64_t auth_count_sessions (struct service_call *call, const struct id *user);
+#define AUTH_SAME_PASSWORD ((struct bytes){0})
 
-/* Removes the user's sessions, or only that one; returns how many there were. */
-uint64_t auth_remove_sessions (struct service_call *call, const struct id *user, const struct id *only);
+/* Stores an existing user whose ways in may have changed, ends what depended on the former ones, and sends the notice. */
+void auth_change (struct service_call *call, struct user_record *user, struct bytes new_hash);
+/* The same for a new password or second factor, with the reply. */
+void auth_finish_change (struct service_call *call, struct user_record *user, struct bytes new_hash);
 
 /* ---- auth_users.c: `prepared` of Register is a PHC string; of ChangePassword a verdict and a PHC string */
 service_prepare auth_register_prepare;
@@ -93,10 +94,15 @@ service_apply auth_login_apply;
 service_prepare auth_refresh_prepare;
 service_guard auth_refresh_guard;
 service_apply auth_refresh_apply;
-service_apply auth_revoke_apply;
+service_apply auth_revoke_apply, auth_list_sessions_read;
+
+/* In the order of their ids, expired ones included. */
+struct list_sessions_reply auth_load_sessions (struct service_call *call, const struct id *user);
+/* Removes the user's sessions, or only that one; returns how many there were. */
+uint64_t auth_remove_sessions (struct service_call *call, const struct id *user, const struct id *only);
 
 /* Checks the second factor of a user who has proved who they are, and answers with a new session. */
-void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp);
+void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp, bool by_identity);
 
 /* ---- auth_identity.c: `prepared` of OpenSession is the PHC string of its reset code; of the others a verdict */
 service_apply auth_register_identity_apply, auth_link_identity_apply, auth_unlink_identity_apply;
@@ -105,6 +111,7 @@ service_apply auth_open_session_apply;
 
 /* False after refusing. */
 bool auth_is_node (struct service_call *call);
+bool auth_has_identity (const struct user_record *user, const struct external_identity *identity);
 
 /* ---- auth_saved.c */
 service_apply auth_save_booking_apply, auth_list_saved_read;
@@ -142,6 +149,10 @@ service_apply auth_forgot_password_apply;
 service_prepare auth_issue_reset_prepare;
 service_apply auth_issue_reset_apply;
 
+/* ---- auth_address.c */
+
+/* Where reset links go, and in which language. */
+struct contact auth_reset_contact (const struct service_call *call, const struct user_record *user);
 /* Whether a link that is mailed may set this user's password. */
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
 /* To be called before the user's profile gets another e-mail address. */
@@ -152,8 +163,11 @@ void auth_address_confirm (struct service_call *call, struct user_record *user, 
 struct bytes auth_login_email (const struct user_record *user);
 /* Whether an administrator has taken the reset links away from that address. */
 bool auth_is_redirected (const struct service_call *call, const struct user_record *user);
-/* To be called when the user gets another password, however it came. */
-void auth_password_changes (struct service_call *call, struct user_record *user);
+/* For a new password: an address that still waits for reset links never gets them. */
+void auth_address_drop_waiting (struct service_call *call, struct user_record *user);
+/* The address that a change has taken the login or the reset links from, and that is to be notified. It may be empty. */
+struct bytes auth_address_replaced (
+    const struct service_call *call, const struct user_record *before, const struct user_record *after);
 
 /* ---- auth_factor.c: `prepared` is a verdict */
 service_apply auth_enable_factor_apply;
@@ -180,6 +194,9 @@ enum auth_mail {
     AUTH_MAIL_ADDRESS = '2',
     AUTH_MAIL_LISTED = '3',
     AUTH_MAIL_NOT_LISTED = '4',
+    AUTH_MAIL_IDENTITY = '5',
+    AUTH_MAIL_LOCKED = '6',
+    AUTH_MAIL_DELETED = '7',
     AUTH_MAIL_PASSWORD = 'W',
     AUTH_MAIL_FACTOR = 'T'
 };
@@ -189,7 +206,8 @@ bool auth_mail_add (struct service_call *call, enum auth_mail mail, const struct
 /* A security notice. It never refuses: a full queue must not keep a stolen password valid. */
 void auth_mail_notify (struct service_call *call, enum auth_mail mail, const struct user_record *user);
 /* The same for an address that no longer gets the user's reset links. */
-void auth_mail_notify_former (struct service_call *call, const struct user_record *user, struct bytes email);
+void auth_mail_notify_at (
+    struct service_call *call, enum auth_mail mail, const struct user_record *user, struct bytes email);
 /* Answers auth.RequestConfirmation. */
 void auth_mail_confirm (struct service_call *call, struct user_record *user);
 
@@ -197,6 +215,10 @@ void auth_mail_confirm (struct service_call *call, struct user_record *user);
 service_apply auth_get_profile_read;
 service_apply auth_set_profile_apply;
 service_apply auth_request_confirmation_apply;
+
+/* The user, if they are the caller or the caller has one of the roles. Others do not learn whether the account exists.
+ * False after refusing. */
+bool auth_open_user (struct service_call *call, struct bytes login, uint64_t roles, struct user_record *user);
 
 /* A new password, however it came, ends a code that would set another one. */
 static inline void auth_forget_code (struct user_record *user)

@@ -128,14 +128,6 @@ struct bytes auth_digest (struct service_call *call, struct bytes code)
     return bytes_of (digest, crypto_hash_sha256_BYTES);
 }
 
-void auth_finish_change (struct service_call *call, const struct user_record *user)
-{
-    struct change_password_reply reply = {.user = user->user, .has_changed_ms = true, .changed_ms = call->time_ms};
-    auth_store_user (call, user);
-    (void) auth_remove_sessions (call, &user->user, NULL);
-    service_reply_ok (call, &change_password_reply_type, &reply);
-}
-
 bool auth_check_verdict (struct service_call *call, struct bytes login, struct user_record *user)
 {
     struct bytes normalised;
@@ -174,53 +166,4 @@ bool auth_check_unlocked (struct service_call *call, const struct user_record *u
     service_refuse (call, STATUS_PERMISSION_DENIED, "LOCKED",
         "an administrator has locked this account; ask one to unlock it", NULL);
     return false;
-}
-
-struct gathered {
-    struct id ids[AUTH_SESSIONS_MAX];
-    size_t count;
-    bool damaged;
-};
-
-static bool visit_session (void *argument, struct bytes key, struct bytes value)
-{
-    struct gathered *gathered = argument;
-    (void) value;
-    if (gathered->count == AUTH_SESSIONS_MAX || !key_read_id (key, 1 + ID_SIZE, &gathered->ids[gathered->count])) {
-        gathered->damaged = true;
-        return false;
-    }
-    gathered->count++;
-    maitre_assert (gathered->count <= AUTH_SESSIONS_MAX);
-    return true;
-}
-
-uint64_t auth_count_sessions (struct service_call *call, const struct id *user)
-{
-    struct gathered gathered = {.count = 0};
-    struct key from = key_entity (TABLE_SESSION, user), to = from;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, visit_session, &gathered);
-    return gathered.count;
-}
-
-uint64_t auth_remove_sessions (struct service_call *call, const struct id *user, const struct id *only)
-{
-    struct gathered gathered = {.count = 0};
-    struct key from = key_entity (TABLE_SESSION, user), to = from;
-    uint64_t removed = 0;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, visit_session, &gathered);
-    if (gathered.damaged)
-        service_damage (call);
-    for (size_t i = 0; i < gathered.count && !gathered.damaged; i++) {
-        if (only != NULL && !id_equal (only, &gathered.ids[i]))
-            continue;
-        struct key key = key_pair (TABLE_SESSION, user, &gathered.ids[i]);
-        service_remove (call, &key);
-        removed++;
-    }
-    maitre_assert (removed <= gathered.count);
-    maitre_assert (only == NULL || removed <= 1);
-    return removed;
 }

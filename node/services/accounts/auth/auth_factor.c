@@ -161,8 +161,7 @@ static void set_factor (struct service_call *call, struct user_record *user, boo
         return;
     }
     user->has_factor = on;
-    auth_mail_notify (call, AUTH_MAIL_FACTOR, user);
-    auth_finish_change (call, user);
+    auth_finish_change (call, user, AUTH_SAME_PASSWORD);
 }
 
 /* The code only shows that the app has the key. It is not used up, so that the first login can follow at once. */

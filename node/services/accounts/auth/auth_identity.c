@@ -21,15 +21,14 @@ bool auth_is_node (struct service_call *call)
     return !call->answered;
 }
 
-static bool has_identity (const struct user_record *user, const struct external_identity *identity)
+bool auth_has_identity (const struct user_record *user, const struct external_identity *identity)
 {
     return user->has_identity && bytes_equal (user->identity.issuer, identity->issuer) &&
            bytes_equal (user->identity.subject, identity->subject);
 }
 
-static void store_and_answer (struct service_call *call, const struct user_record *user)
+static void answer (struct service_call *call, const struct user_record *user)
 {
-    auth_store_user (call, user);
     service_reply_ok (call, &register_reply_type, &(struct register_reply){.user = user->user, .login = user->login});
 }
 
@@ -41,7 +40,7 @@ void auth_register_identity_apply (struct service_call *call)
     struct bytes login;
     if (!auth_is_node (call) || !auth_normalise (call, request->login, &login))
         return;
-    if (!auth_load_user (call, login, &user) || !has_identity (&user, &request->identity)) {
+    if (!auth_load_user (call, login, &user) || !auth_has_identity (&user, &request->identity)) {
         if (!auth_new_user (call, login, &user))
             return;
         struct profile profile = request->profile;
@@ -54,8 +53,9 @@ void auth_register_identity_apply (struct service_call *call)
         user.profile = profile;
         user.has_display_name = profile.has_name;
         user.display_name = profile.name;
+        auth_store_user (call, &user);
     }
-    store_and_answer (call, &user);
+    answer (call, &user);
 }
 
 void auth_link_identity_apply (struct service_call *call)
@@ -67,7 +67,8 @@ void auth_link_identity_apply (struct service_call *call)
         return;
     user.has_identity = true;
     user.identity = request->identity;
-    store_and_answer (call, &user);
+    auth_change (call, &user, AUTH_SAME_PASSWORD);
+    answer (call, &user);
 }
 
 void auth_unlink_identity_apply (struct service_call *call)
@@ -77,7 +78,7 @@ void auth_unlink_identity_apply (struct service_call *call)
     if (!auth_check_verdict (call, request->login, &user) || !auth_factor_check (call, &user, request->otp))
         return;
     user.has_identity = false;
-    auth_store_user (call, &user);
+    auth_change (call, &user, AUTH_SAME_PASSWORD);
     service_reply_ok (call, &empty_type, &(struct empty){0});
 }
 
@@ -99,7 +100,7 @@ void auth_open_session_apply (struct service_call *call)
     struct bytes login;
     if (!auth_is_node (call) || !auth_normalise (call, request->login, &login))
         return;
-    if (!auth_load_user (call, login, &user) || !has_identity (&user, &request->identity)) {
+    if (!auth_load_user (call, login, &user) || !auth_has_identity (&user, &request->identity)) {
         service_refuse (
             call, STATUS_ABORTED, "CREDENTIALS_CHANGED", "the account was changed meanwhile; log in again", NULL);
         return;
@@ -116,5 +117,5 @@ void auth_open_session_apply (struct service_call *call)
         user.version++;
         auth_store_user (call, &user);
     }
-    auth_begin_session (call, &user, request->otp);
+    auth_begin_session (call, &user, request->otp, true);
 }

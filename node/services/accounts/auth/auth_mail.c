@@ -2,6 +2,7 @@
  * Confirming needs both the code and the account, so that a stranger's click on the link confirms nothing. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/messaging/work/work.h"
 #include "schemas/generated/alias.h"
@@ -10,6 +11,8 @@
 #define REQUEST_GAP_MS 60000
 #define KIND_TASKS_MAX (WORK_TASKS_MAX / 16) /* the rest is for payments and bookings */
 #define SPARE_TASKS 128
+#define CROWDED_TASKS 32
+#define REPEATS_MAX 3
 #define TAKE_OVER_MS 60000 /* in which another worker replaces one that has died */
 #define HEAD_BYTES 5
 #define TEXTS_COUNT 3
@@ -27,9 +30,15 @@ static bool add_task (struct service_call *call, enum auth_mail mail, const stru
     }
     struct task task = {.kind = TASK_KIND_MAIL, .about = *about, .has_data = true, .data = bytes_of (data, len)};
     uint64_t tasks = work_load_mark (call).tasks;
+    if (tasks >= CROWDED_TASKS &&
+        work_count_waiting (call, TASK_KIND_MAIL, about, bytes_of (data, HEAD_BYTES)) >= REPEATS_MAX) {
+        work_add_nothing (
+            call, place); /* those that wait stand for it, so one account or address cannot fill the queue */
+        return true;
+    }
     bool has_room = tasks < KIND_TASKS_MAX ||
                     (tasks < WORK_TASKS_MAX - SPARE_TASKS &&
-                        work_count_waiting (call, TASK_KIND_MAIL, bytes_of (data, HEAD_BYTES)) < KIND_TASKS_MAX);
+                        work_count_waiting (call, TASK_KIND_MAIL, NULL, bytes_of (data, HEAD_BYTES)) < KIND_TASKS_MAX);
     return has_room && work_add (call, place, &task);
 }
 
@@ -58,9 +67,10 @@ void auth_mail_notify (struct service_call *call, enum auth_mail mail, const str
         notify (call, mail, &user->user, NULL);
 }
 
-void auth_mail_notify_former (struct service_call *call, const struct user_record *user, struct bytes email)
+void auth_mail_notify_at (
+    struct service_call *call, enum auth_mail mail, const struct user_record *user, struct bytes email)
 {
-    notify (call, AUTH_MAIL_ADDRESS, &user->user, (struct bytes[TEXTS_COUNT]){email});
+    notify (call, mail, &user->user, (struct bytes[TEXTS_COUNT]){email, user->profile.language});
 }
 
 /* False after refusing. */
@@ -153,7 +163,7 @@ void auth_confirm_email_apply (struct service_call *call)
             "this link was used already, is too old or was replaced; ask for another one", "code");
     } else {
         auth_address_confirm (call, &user, false);
-        auth_store_user (call, &user);
+        auth_change (call, &user, AUTH_SAME_PASSWORD);
         service_reply_ok (call, &empty_type, &(struct empty){0});
     }
 }
@@ -165,12 +175,12 @@ void auth_change_email_apply (struct service_call *call)
     struct user_record user;
     if (!auth_check_verdict (call, request->login, &user))
         return;
-    if (!is_open (call, &user) || !bytes_equal (request->address.email, user.profile.email)) {
+    if (!is_open (call, &user) || !alias_same_email (request->address.email, user.profile.email)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
             "this link was used already, is too old or was replaced; ask for another one", "address");
     } else if (auth_factor_check (call, &user, request->otp)) {
         auth_address_confirm (call, &user, true);
-        auth_store_user (call, &user);
+        auth_change (call, &user, AUTH_SAME_PASSWORD);
         service_reply_ok (call, &register_reply_type, &(struct register_reply){.user = user.user, .login = user.login});
     }
 }

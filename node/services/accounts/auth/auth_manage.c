@@ -93,9 +93,7 @@ void auth_lock_apply (struct service_call *call)
         !open_user (call, request->login, &user))
         return;
     user.locked = user.has_locked = !request->unlock;
-    auth_store_user (call, &user);
-    if (user.locked)
-        (void) auth_remove_sessions (call, &user.user, NULL);
+    auth_change (call, &user, AUTH_SAME_PASSWORD);
     answer_roles (call, &user, user.locked ? 0 : user.roles);
 }
 
@@ -110,12 +108,11 @@ static void delete_user (struct service_call *call, const struct user_record *us
         .deleted = true,
         .has_users_before = user->has_users_before,
         .users_before = user->users_before};
-    (void) auth_remove_sessions (call, &user->user, NULL);
     service_remove (call, &id_key);
     struct key saved = key_entity (TABLE_SAVED_BOOKINGS, &user->user);
     if (service_exists (call, &saved))
         service_remove (call, &saved);
-    auth_store_user (call, &left);
+    auth_change (call, &left, AUTH_SAME_PASSWORD);
     answer_roles (call, user, 0);
 }
 
@@ -192,9 +189,6 @@ void auth_reset_password_apply (struct service_call *call)
     struct user_record user;
     if (!may_reset (call) || !open_user (call, request->login, &user) || !auth_read_hash (call, call->prepared))
         return;
-    user.hash = call->prepared;
     user.has_identity = false; /* whoever stole the password may have connected it */
-    user.version++;
-    auth_password_changes (call, &user);
-    auth_finish_change (call, &user);
+    auth_finish_change (call, &user, call->prepared);
 }

@@ -1,6 +1,7 @@
 /* What a user says of himself. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/contact/contact.h"
 #include "schemas/runtime/assert.h"
 
@@ -19,8 +20,7 @@ static void answer (struct service_call *call, const struct user_record *user)
     service_reply_ok (call, &get_profile_reply_type, &reply);
 }
 
-/* The user, if he is the caller or the caller has one of the roles. To others an account is none: only an administrator learns whether there is one. */
-static bool open_user (struct service_call *call, struct bytes login, uint64_t roles, struct user_record *user)
+bool auth_open_user (struct service_call *call, struct bytes login, uint64_t roles, struct user_record *user)
 {
     struct bytes normalised;
     if (!auth_normalise (call, login, &normalised))
@@ -41,7 +41,7 @@ void auth_get_profile_read (struct service_call *call)
 {
     const struct get_profile_request *request = call->request;
     struct user_record user;
-    if (open_user (call, request->login, ROLE_OPERATOR | ROLE_ADMIN, &user))
+    if (auth_open_user (call, request->login, ROLE_OPERATOR | ROLE_ADMIN, &user))
         answer (call, &user);
 }
 
@@ -49,7 +49,7 @@ void auth_set_profile_apply (struct service_call *call)
 {
     const struct set_profile_request *request = call->request;
     struct user_record user;
-    if (!open_user (call, request->login, ROLE_ADMIN, &user))
+    if (!auth_open_user (call, request->login, ROLE_ADMIN, &user))
         return;
     if (request->has_version && request->version != user.profile_version) {
         struct refusal refusal = {.has_version = true, .version = user.profile_version};
@@ -60,7 +60,7 @@ void auth_set_profile_apply (struct service_call *call)
     struct profile profile = request->profile;
     if (!contact_check_email (call, &profile.email, "profile.email"))
         return;
-    if (!bytes_equal (profile.email, user.profile.email))
+    if (!alias_same_email (profile.email, user.profile.email))
         auth_address_changes (call, &user, profile.email);
     user.has_profile = user.has_profile_version = true;
     user.profile = profile;
@@ -69,7 +69,7 @@ void auth_set_profile_apply (struct service_call *call)
         user.has_display_name = profile.has_name;
         user.display_name = profile.name;
     }
-    auth_store_user (call, &user);
+    auth_change (call, &user, AUTH_SAME_PASSWORD);
     answer (call, &user);
 }
 
@@ -77,6 +77,6 @@ void auth_request_confirmation_apply (struct service_call *call)
 {
     const struct get_profile_request *request = call->request;
     struct user_record user;
-    if (open_user (call, request->login, ROLE_ADMIN, &user))
+    if (auth_open_user (call, request->login, ROLE_ADMIN, &user))
         auth_mail_confirm (call, &user);
 }

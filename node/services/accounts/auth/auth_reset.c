@@ -123,8 +123,5 @@ void auth_redeem_reset_apply (struct service_call *call)
      * and stays unless it may have done so with somebody else's address. */
     if (user.hash.len > 0 || (user.mail_reset.mailed && !user.has_confirmed_email))
         user.has_identity = false;
-    user.hash = hash;
-    user.version++;
-    auth_password_changes (call, &user);
-    auth_finish_change (call, &user);
+    auth_finish_change (call, &user, hash);
 }

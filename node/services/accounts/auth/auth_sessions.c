@@ -15,6 +15,66 @@ static struct key session_key (const struct id *user, const struct id *session)
     return key_pair (TABLE_SESSION, user, session);
 }
 
+struct listing {
+    struct list_sessions_reply reply;
+    bool damaged;
+};
+
+static bool visit_session (void *argument, struct bytes key, struct bytes value)
+{
+    struct listing *list = argument;
+    struct session_record record;
+    struct id id;
+    list->damaged = list->reply.sessions_count == AUTH_SESSIONS_MAX || !key_read_id (key, 1 + ID_SIZE, &id) ||
+                    codec_decode (&session_record_type, value, CODEC_STRICT, NULL, &record, NULL) != STATUS_OK;
+    if (!list->damaged)
+        list->reply.sessions[list->reply.sessions_count++] = (struct session_row){.session = id,
+            .refreshed_ms = record.issued_ms,
+            .has_created_ms = record.has_created_ms,
+            .created_ms = record.created_ms,
+            .has_by_identity = record.has_by_identity,
+            .by_identity = record.by_identity};
+    return !list->damaged;
+}
+
+struct list_sessions_reply auth_load_sessions (struct service_call *call, const struct id *user)
+{
+    struct listing list = {.reply.sessions = service_alloc (call, AUTH_SESSIONS_MAX * sizeof (struct session_row))};
+    struct key from = key_entity (TABLE_SESSION, user), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, visit_session, &list);
+    if (list.damaged)
+        service_damage (call);
+    return list.reply;
+}
+
+uint64_t auth_remove_sessions (struct service_call *call, const struct id *user, const struct id *only)
+{
+    const struct list_sessions_reply all = auth_load_sessions (call, user);
+    uint64_t removed = 0;
+    for (size_t i = 0; i < all.sessions_count; i++) {
+        if (only != NULL && !id_equal (only, &all.sessions[i].session))
+            continue;
+        struct key key = session_key (user, &all.sessions[i].session);
+        service_remove (call, &key);
+        removed++;
+    }
+    return removed;
+}
+
+void auth_list_sessions_read (struct service_call *call)
+{
+    const struct get_profile_request *request = call->request;
+    struct user_record user;
+    if (!auth_open_user (call, request->login, ROLE_OPERATOR | ROLE_ADMIN, &user))
+        return;
+    struct list_sessions_reply all = auth_load_sessions (call, &user.user), open = {.sessions = all.sessions};
+    for (size_t i = 0; i < all.sessions_count; i++)
+        if (call->time_ms <= all.sessions[i].refreshed_ms + AUTH_SESSION_TTL_MS)
+            open.sessions[open.sessions_count++] = all.sessions[i];
+    service_reply_ok (call, &list_sessions_reply_type, &open);
+}
+
 /* The reply of Login and Refresh; node/identity adds the tokens that follow from it. */
 static void reply_session (struct service_call *call, const struct user_record *user, const struct id *session,
     const struct session_record *record)
@@ -52,34 +112,13 @@ bool auth_login_guard (struct service_call *call)
     return auth_factor_check_repeat (call, &user, request->otp, session.otp_digest);
 }
 
-struct oldest {
-    size_t count;
-    struct id session;
-    bool damaged;
-};
-
-static bool visit_session (void *argument, struct bytes key, struct bytes value)
-{
-    struct oldest *oldest = argument;
-    (void) value;
-    if (oldest->count++ == 0)
-        oldest->damaged = !key_read_id (key, 1 + ID_SIZE, &oldest->session);
-    return true;
-}
-
 /* Session ids are request ids: in the order of their time. */
 static void make_room_for_session (struct service_call *call, const struct id *user)
 {
-    struct oldest oldest = {0};
-    struct key from = key_entity (TABLE_SESSION, user), to = from;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, visit_session, &oldest);
-    if (oldest.damaged)
-        service_damage (call);
-    if (oldest.count < AUTH_SESSIONS_MAX || oldest.damaged)
+    const struct list_sessions_reply all = auth_load_sessions (call, user);
+    if (all.sessions_count < AUTH_SESSIONS_MAX)
         return;
-    maitre_assert (oldest.count > 0);
-    struct key key = session_key (user, &oldest.session);
+    struct key key = session_key (user, &all.sessions[0].session);
     service_remove (call, &key);
 }
 
@@ -91,15 +130,18 @@ void auth_login_apply (struct service_call *call)
     bool verified = auth_check_verdict (call, request->login, &user);
     maitre_assert (verified);
     maitre_assert (call->prepared.data[0] != 0);
-    auth_begin_session (call, &user, request->otp);
+    auth_begin_session (call, &user, request->otp, false);
 }
 
-void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp)
+void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp, bool by_identity)
 {
     if (!auth_factor_check (call, user, otp))
         return;
     make_room_for_session (call, &user->user);
     struct session_record session = {.sequence = 1, .issued_ms = call->time_ms, .has_otp_digest = user->has_factor};
+    session.has_created_ms = session.has_by_identity = call->rules >= RULES_6;
+    session.created_ms = call->time_ms;
+    session.by_identity = by_identity;
     if (user->has_factor)
         session.otp_digest = auth_digest (call, otp);
     struct key key = session_key (&user->user, &call->request_id);
@@ -183,8 +225,15 @@ void auth_refresh_apply (struct service_call *call)
     if (request->sequence != session.sequence) {
         /* An old token: either the owner's or a thief's, and nobody can tell which. Both must log in again. */
         service_remove (call, &key);
+        const struct refusal ended = {.has_user = true,
+            .user = user.user,
+            .has_session = true,
+            .session = request->session,
+            .has_ended_ms = true,
+            .ended_ms = call->time_ms};
         service_refuse (call, STATUS_UNAUTHENTICATED, "REFRESH_REUSED",
-            "this refresh token was used before, so the session has been revoked; log in again", NULL);
+            "this refresh token was used before, so the session has been revoked; log in again",
+            call->rules >= RULES_6 ? &ended : NULL);
         return;
     }
     if (call->time_ms - session.issued_ms > AUTH_SESSION_TTL_MS) {

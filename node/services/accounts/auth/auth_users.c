@@ -165,9 +165,5 @@ void auth_change_password_apply (struct service_call *call)
     struct bytes hash = bytes_of (call->prepared.data + VERDICT_BYTES, call->prepared.len - VERDICT_BYTES);
     if (!auth_read_hash (call, hash))
         return;
-    user.hash = hash;
-    user.version++;
-    auth_password_changes (call, &user);
-    maitre_assert (!bytes_equal (user.hash, AUTH_NO_SECRET));
-    auth_finish_change (call, &user);
+    auth_finish_change (call, &user, hash);
 }

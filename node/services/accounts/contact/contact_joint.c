@@ -3,11 +3,8 @@
 #include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
-#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
-#include "node/services/base/rows.h"
 #include "node/services/inventory/stock/offer.h"
-#include "schemas/generated/message.h"
 
 bool contact_is_forgotten (const struct reservation *reservation, const struct id *provider)
 {
@@ -34,27 +31,6 @@ void contact_hide (struct reservation *shown)
 {
     shown->has_contact = shown->has_email = false;
     shown->contact = (struct contact){0};
-}
-
-static void clear_rows (struct service_call *call, struct key prefix, const struct codec_type *type)
-{
-    size_t mark = call->arena->used;
-    for (struct key at = {.len = 0}; rows_next (call->state, prefix, &at); call->arena->used = mark) {
-        void *row = service_alloc (call, type->size);
-        if (service_load (call, &at, type, row) && contact_clear_personal (type, row))
-            service_store (call, &at, type, row);
-    }
-}
-
-void contact_forget_conversation (struct service_call *call, const struct id *booking, const struct id *party)
-{
-    const struct id copy = ids_of_desk_talk (booking, party);
-    const struct key key = key_entity (TABLE_CONVERSATION, &copy);
-    struct conversation stored;
-    if (!service_load (call, &key, &conversation_type, &stored) || !stored.has_booking)
-        return;
-    clear_rows (call, key_entity (TABLE_MESSAGE, &copy), &message_type);
-    clear_rows (call, key_entity (TABLE_TALKER, &copy), &talker_type);
 }
 
 bool contact_forget_for (struct service_call *call, struct reservation *reservation, const struct id *provider)

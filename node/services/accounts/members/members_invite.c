@@ -2,6 +2,7 @@
  * for a week, and while whoever made it is still an owner. */
 #include "node/services/accounts/members/members.h"
 
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/group/group.h"
@@ -35,7 +36,7 @@ static bool drop (struct staff_invitations *all, struct bytes email)
     size_t count = all->invitations_count;
     all->invitations_count = 0;
     for (size_t i = 0; i < count; i++)
-        if (!bytes_equal (all->invitations[i].email, email))
+        if (!alias_same_email (all->invitations[i].email, email))
             all->invitations[all->invitations_count++] = all->invitations[i];
     return all->invitations_count < count;
 }

@@ -3,7 +3,7 @@
 #include "node/services/accounts/person/person.h"
 
 #include "node/services/accounts/contact/contact.h"
-#include "node/services/accounts/contact/contact_guests.h"
+#include "node/services/accounts/contact/contact_index.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/base/amount.h"
@@ -14,6 +14,11 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/ordering/order/order.h"
 #include "schemas/generated/privacy.h"
+
+#define REQUESTS_ERASED_MAX 32
+
+_Static_assert(PRIVACY_EXPORT_REPLY_RELATED_COUNT_MAX == PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX + REQUESTS_ERASED_MAX,
+    "an export names all that is erased with the booking");
 
 struct booking {
     struct privacy_export_reply data;
@@ -103,15 +108,47 @@ void person_record_apply (struct service_call *call)
     service_reply_ok (call, &empty_type, &(struct empty){0});
 }
 
+/* Adds the ids that end the keys with this prefix, each once. Returns the new count. */
+static size_t add_ids (struct service_call *call, struct key prefix, struct id *ids, size_t count, size_t count_max)
+{
+    for (struct key at = {.len = 0}; count < count_max && rows_next (call->state, prefix, &at);) {
+        size_t first = 0;
+        ids[count] = rows_last_id (&at);
+        while (!id_equal (&ids[first], &ids[count]))
+            first++;
+        count += first == count;
+    }
+    return count;
+}
+
+/* The present and former parts in other shards. Returns their number. */
+static size_t list_parts (
+    struct service_call *call, const struct id *id, const struct reservation *record, struct id *parts)
+{
+    size_t count = 0;
+    for (; count < record->parts_count; count++)
+        parts[count] = record->parts[count].reservation;
+    count = add_ids (call, key_entity (TABLE_FORMER_PART, id), parts, count, PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX);
+    /* These are all that version 4 recorded. */
+    return add_ids (call, key_entity (TABLE_PAID_PART, id), parts, count, PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX);
+}
+
 void person_export_booking_read (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
-    struct key key = key_entity (TABLE_CONTACT_CHANGES, &request->about);
     struct booking *booking = open_booking (call, &request->about);
     if (booking == NULL)
         return;
     struct privacy_export_reply *data = &booking->data;
-    bool is_hidden = contact_is_hidden (call, &data->reservation);
+    struct id related[PRIVACY_EXPORT_REPLY_RELATED_COUNT_MAX];
+    contact_index_export (call, data, request->from_message);
+    if (call->rules >= RULES_6 && (booking->is_customer || service_is_operator (call))) {
+        size_t parts = list_parts (call, &request->about, &data->reservation, related);
+        data->related_count = add_ids (
+            call, key_entity (TABLE_CHANGE_REQUEST, &request->about), related, parts, parts + REQUESTS_ERASED_MAX);
+        data->related = related;
+        data->has_related = data->related_count > 0;
+    }
     if (data->has_order) {
         order_show (call, &data->order, order_parts (call, &data->order));
         order_show_due (call, &data->order);
@@ -120,10 +157,6 @@ void person_export_booking_read (struct service_call *call)
         reserve_show_part (call, &data->reservation, &part);
         reserve_show_row (call, &data->reservation);
     }
-    if (booking->is_customer)
-        data->guest_lists_count = contact_guests_load_all (call, &request->about, &data->guest_lists);
-    data->has_guest_lists = data->guest_lists_count > 0;
-    data->has_contact_changes = !is_hidden && service_load (call, &key, &contact_changes_type, &data->contact_changes);
     service_reply_ok (call, &privacy_export_reply_type, data);
 }
 
@@ -143,8 +176,6 @@ bool person_is_debtor (struct service_call *call, struct folio_booking booking)
     }
     return owes;
 }
-
-#define REQUESTS_ERASED_MAX 32
 
 /* An owner erases only for their own providers. */
 static void forget (struct service_call *call, const struct booking *booking, bool is_owner, struct reservation *record)
@@ -176,23 +207,11 @@ static void forget_requests (struct service_call *call, const struct booking *bo
     }
 }
 
-static void add_parts (struct service_call *call, struct key prefix, struct privacy_erase_reply *reply)
-{
-    for (struct key at = {.len = 0};
-         reply->parts_count < RESERVATION_PARTS_COUNT_MAX && rows_next (call->state, prefix, &at);) {
-        size_t first = 0;
-        reply->parts[reply->parts_count] = rows_last_id (&at);
-        while (!id_equal (&reply->parts[first], &reply->parts[reply->parts_count]))
-            first++;
-        reply->parts_count += first == reply->parts_count;
-    }
-}
-
 void person_erase_booking_apply (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
     struct key key = key_entity (TABLE_ORDER, &request->about);
-    struct id parts[RESERVATION_PARTS_COUNT_MAX];
+    struct id parts[PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX];
     struct privacy_erase_reply reply = {.parts = parts};
     struct booking *booking = open_booking (call, &request->about);
     if (booking == NULL)
@@ -223,12 +242,7 @@ void person_erase_booking_apply (struct service_call *call)
         forget_requests (call, booking, is_owner);
     }
     record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
-    for (size_t i = 0; i < reservation->parts_count && (booking->is_customer || service_is_operator (call)); i++)
-        parts[reply.parts_count++] = reservation->parts[i].reservation;
-    if (!is_owner) {
-        add_parts (call, key_entity (TABLE_FORMER_PART, &request->about), &reply);
-        add_parts (call, key_entity (TABLE_PAID_PART, &request->about), &reply); /* all that version 4 recorded */
-    }
+    reply.parts_count = is_owner ? 0 : list_parts (call, &request->about, reservation, parts);
     reply.has_parts = reply.parts_count > 0;
     service_reply_ok (call, &privacy_erase_reply_type, &reply);
 }

@@ -4,7 +4,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
-#include "node/services/accounts/contact/contact_guests.h"
+#include "node/services/accounts/contact/contact_index.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/group/group.h"
 #include "node/services/accounts/signup/signup.h"
@@ -90,7 +90,7 @@ static bool read_account (struct service_call *call, struct export *export)
         .has_saved_bookings = saved.bookings_count > 0,
         .saved_bookings = saved_ids,
         .saved_bookings_count = saved.bookings_count,
-        .sessions = auth_count_sessions (call, &user.user)};
+        .sessions = auth_load_sessions (call, &user.user).sessions_count};
     return take (call, export, EXPORT_WHAT_ACCOUNT, before);
 }
 
@@ -103,10 +103,22 @@ static enum service_row moved (struct export *export, const struct id *id, bool 
     return SERVICE_ROW_TAKEN;
 }
 
-static void add_contact_changes (struct service_call *call, const struct id *id, struct export_row *row)
+/* Messages and invoices have stages of their own. */
+static void add_indexed (struct service_call *call, struct export_row *row)
 {
-    struct key key = key_entity (TABLE_CONTACT_CHANGES, id);
-    row->has_contact_changes = service_load (call, &key, &contact_changes_type, &row->contact_changes);
+    struct privacy_export_reply data = {.has_reservation = row->has_reservation,
+        .reservation = row->reservation,
+        .has_order = row->has_order,
+        .order = row->order};
+    contact_index_export (call, &data, CONTACT_INDEX_NO_MESSAGES);
+    row->has_contact_changes = data.has_contact_changes;
+    row->contact_changes = data.contact_changes;
+    row->has_guest_lists = data.has_guest_lists;
+    row->guest_lists = data.guest_lists;
+    row->guest_lists_count = data.guest_lists_count;
+    row->has_desk_notes = data.has_desk_notes;
+    row->desk_notes = data.desk_notes;
+    row->desk_notes_count = data.desk_notes_count;
 }
 
 static enum service_row reservation_row (struct service_call *call, void *argument, const struct id *id)
@@ -120,9 +132,7 @@ static enum service_row reservation_row (struct service_call *call, void *argume
         struct reservation *reservation = &row->reservation;
         reservation->has_updates = reservation->has_readdressed_ms = reservation->has_contact_ms = false;
         contact_show_reservation (reservation);
-        add_contact_changes (call, id, row);
-        row->guest_lists_count = contact_guests_load_all (call, id, &row->guest_lists);
-        row->has_guest_lists = row->guest_lists_count > 0;
+        add_indexed (call, row);
         reservation->has_metadata =
             contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
     }
@@ -140,7 +150,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     if (row->has_order && what == EXPORT_WHAT_ORDER) {
         row->order.has_updates = row->order.has_readdressed_ms = false;
         contact_show_order (&row->order);
-        add_contact_changes (call, id, row);
+        add_indexed (call, row);
         row->order.has_metadata =
             contact_metadata_load (call, id, &export->person, &row->order.metadata, &row->order.metadata_count);
     }
@@ -185,10 +195,16 @@ static enum service_row talk_row (struct service_call *call, void *argument, con
     row->has_conversation = true;
     row->conversation = *id;
     row->has_talker = service_load (call, &key, &talker_type, &row->talker);
+    struct conversation conversation = {0};
+    key = key_entity (TABLE_CONVERSATION, id);
+    row->has_title = call->rules >= RULES_6 && service_load (call, &key, &conversation_type, &conversation) &&
+                     conversation.has_title && id_equal (&conversation.started_by, &export->person);
+    row->title = conversation.title;
     return moved (export, id, row->has_talker && take (call, export, EXPORT_WHAT_CONVERSATION, before));
 }
 
-/* What he wrote there; a page may end within a conversation. */
+/* What they wrote there, and all that was written on their booking, as contact_index.c has it.
+ * A page may end within a conversation. */
 static enum service_row message_row (struct service_call *call, void *argument, const struct id *id)
 {
     struct export *export = argument;
@@ -198,6 +214,9 @@ static enum service_row message_row (struct service_call *call, void *argument, 
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
+    const bool reads_all = conversation.has_booking &&
+                           (!conversation.has_provider || !service_is_local (call, &conversation.booking)) &&
+                           id_equal (&conversation.started_by, &export->person);
     uint64_t number = export->place.number > conversation.first ? export->place.number : conversation.first;
     for (; number <= conversation.last; number++) {
         size_t before = call->arena->used;
@@ -206,7 +225,7 @@ static enum service_row message_row (struct service_call *call, void *argument, 
         export->place.number = number;
         if (++export->scanned > SERVICE_PAGE_SCANNED_MAX || !service_load (call, &key, &message_type, &row->message))
             return SERVICE_ROW_FULL;
-        if (!id_equal (&row->message.from, &export->person)) {
+        if (!reads_all && !id_equal (&row->message.from, &export->person)) {
             call->arena->used = before;
             continue;
         }

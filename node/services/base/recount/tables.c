@@ -115,6 +115,8 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PRIVACY_LOG] = {1 + ID_SIZE + 8, &privacy_entry_type},
     [TABLE_USER] = {ANY_LEN, &user_record_type, .owners = {NOBODY}},
     [TABLE_ALIAS] = {1 + CODE_DIGEST_LEN_MAX, &alias_entry_type, .owners = {NOBODY}},
+    [TABLE_USED_LINK] = {1 + LINK_NAME_LEN_MAX, .owners = {NOBODY}},
+    [TABLE_FORMER_PROVIDER] = {1 + 2 * ID_SIZE, .owners = {1, 1 + ID_SIZE}},
     [TABLE_ALIAS_OF] = {1 + ID_SIZE + 1, .owners = {NOBODY}},
     [TABLE_SAVED_BOOKINGS] = {1 + ID_SIZE, &saved_bookings_type, .owners = {NOBODY}},
     [TABLE_USER_ID] = {1 + ID_SIZE, .owners = {NOBODY}},

@@ -182,6 +182,9 @@ static void update_rows (struct service_call *call, const struct reservation *re
         struct key key = reserve_lookup_time_key (TABLE_RESERVATION_REMOVED, &before.shares[i].provider, call->time_ms);
         key_id (&key, id);
         service_mark (call, &key);
+        key = key_pair (TABLE_FORMER_PROVIDER, id, &before.shares[i].provider);
+        if (call->rules >= RULES_6)
+            service_mark (call, &key);
     }
 }
 

@@ -1,4 +1,5 @@
-/* After the upgrade to cluster version 6: flags the quotas of lent units, and converts each calendar's blocks into claims. */
+/* After the upgrade to cluster version 6: flags the quotas of lent units, converts each calendar's blocks into claims, and
+ * indexes the providers that have left a reservation. */
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/base/rows.h"
@@ -6,10 +7,14 @@
 
 #define STEP_WORK_MAX (5 * METER_MS)
 
+_Static_assert(
+    TABLE_COMBINATIONS < TABLE_RESERVATION_REMOVED && TABLE_RESERVATION_REMOVED < TABLE_CALENDAR, "see next_row");
+
 /* Moves *at to the next row that needs a visit. The tables are in the order of their tags. */
 static bool next_row (struct state *state, struct key *at)
 {
-    static const enum table tables[] = {TABLE_RESOURCE_USERS, TABLE_COMBINATIONS, TABLE_CALENDAR};
+    static const enum table tables[] = {
+        TABLE_RESOURCE_USERS, TABLE_COMBINATIONS, TABLE_RESERVATION_REMOVED, TABLE_CALENDAR};
     for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
         if (rows_next (state, key_table (tables[i]), at))
             return true;
@@ -30,7 +35,11 @@ static void convert (struct service_call *call, const struct key *row)
     const struct id id = rows_last_id (row);
     struct calendar calendar;
     struct portal portal;
-    if (row->b[0] != TABLE_CALENDAR)
+    struct key former = key_entity (TABLE_FORMER_PROVIDER, &id);
+    key_bytes (&former, bytes_of (row->b + 1, ID_SIZE));
+    if (row->b[0] == TABLE_RESERVATION_REMOVED)
+        service_mark (call, &former);
+    else if (row->b[0] != TABLE_CALENDAR)
         inventory_flag_quotas (call, &id);
     else if (portal_load (call, &id, &calendar) && calendar.has_offer)
         (void) portal_open_to_change (call, &calendar, &portal);

@@ -78,6 +78,10 @@ static bool open_copy (struct service_call *call, const struct id *booking, cons
         .people = 1};
     const struct talker reader = talker_of (call, copy, is_desk ? party : customer, true);
     message_store_talker (call, &id, &reader);
+    if (!service_is_local (call, booking) && !id_equal (customer, party)) { /* so that their export finds it */
+        const struct talker absent = talker_of (call, copy, customer, false);
+        message_store_talker (call, &id, &absent);
+    }
     message_change (call, copy);
     return true;
 }

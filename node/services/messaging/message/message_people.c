@@ -1,6 +1,7 @@
 /* Who talks with whom: message.FindPerson, Start, ContactProvider, AddPeople, Leave. */
 #include "node/services/messaging/message/message.h"
 
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
@@ -20,7 +21,8 @@ void message_find_person_read (struct service_call *call)
     }
     struct find_person_reply reply = {.person = user.user,
         .login = user.login,
-        .has_name = user.has_display_name,
+        /* Release 0.5.0 stored whatever name an identity's provider gave. */
+        .has_name = user.has_display_name && !(user.has_identity && alias_looks_like_email (user.display_name)),
         .name = user.display_name,
         .conversation = message_pair_id (&call->principal.id, &user.user)};
     service_reply_ok (call, &find_person_reply_type, &reply);

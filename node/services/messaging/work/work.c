@@ -137,6 +137,7 @@ struct search {
     struct service_call *call;
     uint64_t kind;
     const struct id *provider; /* NULL: those with `data` */
+    const struct id *about;    /* NULL: any */
     struct bytes data;
     uint64_t count;
 };
@@ -150,7 +151,7 @@ static bool search_visit (void *argument, struct bytes key, struct bytes value)
     if (!service_read_value (search->call, value, &task_type, &task))
         return false;
     search->count +=
-        task.kind == search->kind &&
+        task.kind == search->kind && (search->about == NULL || id_equal (&task.about, search->about)) &&
         (search->provider != NULL ? id_equal (&task.provider, search->provider)
                                   : task.data.len >= search->data.len &&
                                         bytes_equal (bytes_of (task.data.data, search->data.len), search->data));
@@ -166,9 +167,9 @@ static uint64_t count_waiting (struct search search)
     return search.count;
 }
 
-uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data)
+uint64_t work_count_waiting (struct service_call *call, uint64_t kind, const struct id *about, struct bytes data)
 {
-    return count_waiting ((struct search){.call = call, .kind = kind, .data = data});
+    return count_waiting ((struct search){.call = call, .kind = kind, .about = about, .data = data});
 }
 
 void work_check_share (struct service_call *call, const struct id *provider, uint64_t kind, size_t more)
@@ -405,6 +406,17 @@ static void select_similar (struct selection *selection)
     struct key from = key_table (TABLE_TASK_DEAD), to = from;
     key_after_prefix (&to);
     state_scan (selection->call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
+}
+
+void work_remove_dead_of (struct service_call *call, const struct id *user)
+{
+    const struct task model = {.kind = TASK_KIND_MAIL, .provider = *user};
+    struct selection *selection = service_zero (call, sizeof *selection);
+    selection->call = call;
+    selection->model = &model;
+    select_similar (selection);
+    for (size_t i = 0; i < selection->count; i++)
+        work_remove (call, &selection->ids[i]);
 }
 
 bool work_retry_missed (struct service_call *call, const struct hook *hook)

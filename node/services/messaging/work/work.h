@@ -34,6 +34,8 @@ void work_add_nothing (struct service_call *call, const struct id *provider);
 /* Stores an abandoned task as it is, in place of any task with its id. */
 void work_add_dead (struct service_call *call, const struct task *task);
 void work_remove (struct service_call *call, const struct id *task);
+/* Removes the abandoned mails about this account. */
+void work_remove_dead_of (struct service_call *call, const struct id *user);
 
 /* A retry of such a task refunds money (billing/pay_calls/pay_lost.c), so it is similar to no other task. */
 static inline bool work_is_lost_payment (const struct task *task)
@@ -42,7 +44,8 @@ static inline bool work_is_lost_payment (const struct task *task)
 }
 
 /* The number of waiting tasks of this kind whose data begins so. It reads them all, at most WORK_TASKS_MAX. */
-uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data);
+uint64_t work_count_waiting (
+    struct service_call *call, uint64_t kind, const struct id *about /* NULL: any */, struct bytes data);
 
 /* For the leader, before it proposes a call that adds `more` tasks. In a table that is more than half full, a provider may
  * have WORK_SHARE_TASKS of a kind; refuses with TOO_MANY_TASKS beyond that. It may read every waiting task. */

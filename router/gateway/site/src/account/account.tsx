@@ -18,6 +18,7 @@ import { checkPassword, claimAliases, logInAgain, NewPasswordField, useOtp } fro
 import { confirmAddress, EmailStatus } from "./email-status";
 import { Factor } from "./factor";
 import { FirstPassword, Identity, providerName } from "./identity";
+import { Sessions } from "./sessions";
 import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
@@ -170,6 +171,7 @@ export default function Account() {
           <Factor login={login} codesLeft={stored.recovery_codes} />
         </>
       )}
+      <Sessions login={login} />
       <div class="card stack">
         <h2>{t("Your data")}</h2>
         <p class="muted">{t("Download your account, bookings, orders, messages and payments.")}</p>

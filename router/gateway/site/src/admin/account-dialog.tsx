@@ -1,6 +1,6 @@
 // What an administrator does with one account.
 import { useState } from "preact/hooks";
-import { read, write } from "@/api/client";
+import { isRefusal, read, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { hasRole, useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
@@ -12,7 +12,13 @@ import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { EnterMoney } from "./enter-money";
 
-type User = Schemas["GetUserReply"];
+type User = Schemas["GetUserReply"] & { exact_login?: boolean };
+
+const readUser = (login: string): Promise<User> =>
+  read("/v1/users/{login}", { login }).catch(async (error: unknown) => {
+    if (!isRefusal(error, "AMBIGUOUS_LOGIN")) throw error;
+    return { ...(await read("/v1/users/{login}", { login, exact_login: true })), exact_login: true };
+  });
 
 export const roles: [role: User["roles"][number], name: string, rights: string][] = [
   ["customer", "Customer", "Books and orders."],
@@ -25,7 +31,12 @@ export const roles: [role: User["roles"][number], name: string, rights: string][
 function Roles({ user, isMe }: { user: User; isMe: boolean }) {
   const [chosen, setChosen] = useState(user.roles);
   const save = async () => {
-    await write("put", "/v1/users/{login}/roles", { login: user.login }, { roles: chosen });
+    await write(
+      "put",
+      "/v1/users/{login}/roles",
+      { login: user.login },
+      { roles: chosen, exact_login: user.exact_login },
+    );
     toast("Roles saved. New roles apply from the next login, or within five minutes.");
   };
   return (
@@ -47,29 +58,29 @@ function Roles({ user, isMe }: { user: User; isMe: boolean }) {
   );
 }
 
-function Access({ user: { login, locked }, onDeleted }: { user: User; onDeleted: () => void }) {
+function Access({ user: { login, locked, exact_login }, onDeleted }: { user: User; onDeleted: () => void }) {
   const [link, setLink] = useState("");
   const lock = async () => {
     const text = "They are logged out everywhere, and cannot log in until you unlock the account.";
     if (locked || (await confirm({ title: `Lock ${login}?`, text, button: "Lock account", danger: true })))
-      await write("put", "/v1/users/{login}/lock", { login }, { unlock: Boolean(locked) });
+      await write("put", "/v1/users/{login}/lock", { login }, { unlock: Boolean(locked), exact_login });
   };
   const makeLink = async () => {
     const code = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte =>
       byte.toString(16).padStart(2, "0"),
     ).join("");
-    await write("put", "/v1/users/{login}/reset", { login }, { code });
+    await write("put", "/v1/users/{login}/reset", { login }, { code, exact_login });
     setLink(`${location.origin}/reset#${encodeURIComponent(login)}/${code}`);
   };
   const resetFactor = async () => {
     const text = "Do this only when you are sure who is asking. The password alone then opens the account.";
     if (await confirm({ title: `Turn off two-step login for ${login}?`, text, button: "Turn off", danger: true }))
-      await write("delete", "/v1/users/{login}/factor", { login });
+      await write("delete", "/v1/users/{login}/factor", { login, exact_login });
   };
   const remove = async () => {
     const text = "Its bookings stay, and somebody else can register the login. This cannot be undone.";
     if (!(await confirm({ title: `Delete ${login}?`, text, button: "Delete account", danger: true }))) return;
-    await write("delete", "/v1/users/{login}", { login });
+    await write("delete", "/v1/users/{login}", { login, exact_login });
     onDeleted();
   };
   return (
@@ -89,7 +100,7 @@ function Access({ user: { login, locked }, onDeleted }: { user: User; onDeleted:
 
 export function AccountDialog({ login, onClose }: { login: string; onClose: () => void }) {
   const session = useSession();
-  const query = useQuery(() => read("/v1/users/{login}", { login }), [login]);
+  const query = useQuery(() => readUser(login), [login]);
   const isAdmin = hasRole(session, "admin");
   return (
     <Dialog title={login} onClose={onClose}>
@@ -97,6 +108,7 @@ export function AccountDialog({ login, onClose }: { login: string; onClose: () =
         {user => (
           <>
             {user.locked && <p class="notice danger">This account is locked.</p>}
+            {user.exact_login && <p class="notice danger">This login is the confirmed address of another account.</p>}
             {isAdmin ? (
               <Roles user={user} isMe={user.id === session.user} />
             ) : (

@@ -33,6 +33,8 @@ const wordings: Partial<Record<string, (problem: Problem) => string | undefined>
   TOKEN_REVOKED: () => t("Please log in."),
   BAD_CREDENTIALS: () => t("The login or the password is wrong."),
   EMAIL_TAKEN: () => t("You already have an account with this address. Log in to that one."),
+  AMBIGUOUS_LOGIN: () =>
+    t("This is one person's login and another person's address. Ask for their login, or invite them by e-mail."),
   IDENTITY_TAKEN: () => t("It already logs in to another account."),
   OIDC_STATE: () => t("This login has expired or was already used."),
   OIDC_CODE: () => t("This login has expired or was already used."),

@@ -30,7 +30,16 @@ export async function readPersonalData(about: string, provider?: string) {
   const data = await read("/v1/personal-data/{about}", { about });
   const bill = await read("/v1/bills/{about}", { about });
   const messages = await readMessages(about, provider);
-  return { ...data, bill, messages, invoices: await readAll("/v1/invoices", { about }, page => page.invoices) };
+  const related = [];
+  for (const id of data.related ?? []) related.push(await read("/v1/personal-data/{about}", { about: id }));
+  return {
+    ...data,
+    next_message: undefined,
+    related,
+    bill,
+    messages,
+    invoices: await readAll("/v1/invoices", { about }, page => page.invoices),
+  };
 }
 
 export async function erasePersonalData(about: string) {
