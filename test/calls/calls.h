@@ -36,7 +36,9 @@
  *  15. An undo equals its preview. Nothing remains of a deleted provider, no other one loses anything, and invariants 1
  *      and 2 hold after every step of the deletion (calls_business.c).
  *  16. No real thing is in two places at once, whatever becomes of the set-up, and nobody waits for a free one (things.h).
- *  17. A joint booking goes the same way on one shard and on two (joint.h). */
+ *  17. A joint booking goes the same way on one shard and on two (joint.h).
+ *  18. An erasure leaves none of a person's texts, and the export has all that it removes (privacy.h).
+ *  19. A credential works exactly while its account says so (credentials.h). */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
 
@@ -131,9 +133,10 @@ struct calls_world {
     struct id takeaway_dishes[3];
     struct long_read *long_read;
     uint64_t reads;
-    bool reliable;           /* no leader is lost during a call */
+    bool reliable;           /* no leader is lost during a call, and every password is right */
     unsigned savepoints;     /* while there is one, entries are not checked, and their writes can be undone */
     struct calls_undo *undo; /* the latest write first */
+    void (*edit_request) (struct calls_world *world, struct calls_call *call); /* before it is sent; may be NULL */
     /* How the services are run: calls_read_checked and calls_apply, unless a benchmark measures them instead. */
     void (*read) (struct calls_shard *shard, const struct read_input *input, struct services_reply *reply);
     void (*apply) (struct calls_shard *shard, struct bytes payload, struct calls_call *call);

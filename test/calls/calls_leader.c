@@ -109,7 +109,7 @@ static struct bytes verify (struct calls_world *world, struct calls_call *call, 
     uint8_t *verdict = calls_zero (&world->step_arena, 1 + ID_SIZE + 8 + sizeof HASH);
     if (prepare->kind == SERVICES_PREPARE_HASH)
         return BYTES_LITERAL (HASH);
-    call->proved = calls_chance (world, 80);
+    call->proved = calls_chance (world, 80) || world->reliable;
     verdict[0] = call->proved;
     if (prepare->kind == SERVICES_PREPARE_REFRESH) {
         const struct refresh_request *request = call->request;
@@ -238,6 +238,8 @@ void calls_send (struct calls_world *world, struct calls_call *call)
         shard = placement_shard (hash, CALLS_SHARDS);
     if (!calls_short_name_steps (world, call) || !calls_signup_step (world, call))
         return;
+    if (world->edit_request != NULL && world->savepoints == 0)
+        world->edit_request (world, call);
     size_t favours = world->favours_count;
     world->cause = call;
     calls_note_favours (world, call);

@@ -4,9 +4,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "test/calls/credentials.h"
 #include "test/calls/laws.h"
 #include "test/calls/joint.h"
 #include "test/calls/manor.h"
+#include "test/calls/privacy.h"
 #include "test/calls/things.h"
 #include "test/sim/planted.h"
 
@@ -25,7 +27,7 @@ static const char usage[] =
     "  --steps N     how many steps in all (default 100000)\n"
     "  --seeds N     the same, counted in worlds\n"
     "  --laws N      the percentage of steps that also test the laws of money (default 3)\n"
-    "  --stories     in place of random calls, each world tells stories of inventory and of joint bookings\n"
+    "  --stories     in place of random calls, each world tells stories of inventory, joint bookings and accounts\n"
     "  --portals     in place of random calls, each world of 100 steps is a business that also sells through portals\n"
     "  --plant NAME  with that planted bug; needs a build with -DMAITRED_PLANTED=ON\n"
     "  --trace       print every call, and recount the stock after every step\n"
@@ -88,7 +90,10 @@ static void tell_stories (struct calls_world *world)
         calls_upgrade (&world->shards[i]);
     world->reliable = true;
     things_story (world);
+    privacy_begin (world);
     joint_story (world);
+    world->edit_request = NULL;
+    credentials_story (world);
     calls_world_recount (world);
 }
 
@@ -107,6 +112,8 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
         tell_stories (world);
         return;
     }
+    if (seed % 3 == 0)
+        privacy_begin (world);
     laws_begin ();
     laws_account_begin ();
     while (calls_position.step < steps) {
@@ -116,6 +123,12 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
             laws_step (world);
         if (calls_position.trace || calls_position.step % RECOUNT_STEPS == 0 || calls_position.step == steps)
             calls_world_recount (world);
+    }
+    for (size_t i = 0; i < CALLS_PEOPLE && world->edit_request != NULL; i++) {
+        if (calls_name_in (world->people[i].name, "ann bob guest"))
+            privacy_check_person (world, &world->people[i]);
+        if (world->people[i].principal.kind == PRINCIPAL_KIND_GUEST)
+            privacy_check_bookings (world, &world->people[i]);
     }
     if (steps == WORLD_STEPS)
         calls_end_business (world);

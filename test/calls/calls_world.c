@@ -403,6 +403,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
     world->now_ms = START_MS + calls_below (world, 7 * CALLS_DAY_MS);
     world->attempts = world->reads = world->known_count = world->favours_count = 0;
     world->hidden_hash = 0;
+    world->edit_request = NULL;
     world->latest_login = "ann";
     memset ((void *) world->latest, 0, sizeof world->latest);
     arena_reset (&world->step_arena);

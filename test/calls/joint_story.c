@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "test/calls/privacy.h"
+
 #define STEPS 30
 #define TURN_MS 2001
 
@@ -290,6 +292,10 @@ void joint_story (struct calls_world *world)
             fprintf (stderr, "on one shard: %s\non two: %s\n", twins[0].view, twins[1].view);
             calls_fail ("a joint booking goes differently on two shards", &twins[1].booking);
         }
+    }
+    for (size_t i = 0; i < 2; i++) {
+        privacy_check_bookings (world, &twins[i].couple);
+        privacy_check_person (world, &twins[i].couple);
     }
     if (!id_is_zero (&twins[1].booking))
         erase_couple (&twins[1]);
