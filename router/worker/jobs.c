@@ -94,7 +94,7 @@ static void *serve (void *argument)
         job->end = TASK_AGAIN;
         run.error[0] = '\0';
         run.later_ms = 0;
-        run.recipient_failed = false;
+        run.recipient_failed = run.is_expendable = false;
         run.is_retry = job->task.attempts > 0;
         maitre_id_format (&job->task.task, run.key);
         if (run.curl == NULL || (run.client == NULL && maitre_new (&options, &run.client, NULL) != MAITRE_OK))
@@ -105,6 +105,7 @@ static void *serve (void *argument)
         job->later_ms = run.later_ms;
         job->duration_ms = now_ms () - started_ms;
         job->recipient_failed = run.recipient_failed;
+        job->is_expendable = run.is_expendable;
         pthread_mutex_lock (&pool->lock);
         queue_finish (&pool->queue, job);
         pthread_mutex_unlock (&pool->lock);

@@ -167,7 +167,8 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
         reader->language[0] == '\0' && about.provider != NULL ? about.provider->provider->language : reader->language;
     about.now_ms = wall_ms ();
     char *text = mail_branded_text (run, &about);
-    enum task_end end = text != NULL ? mail_send (run, reader->to, text, about.provider == NULL) : TASK_AGAIN;
+    enum task_end end =
+        text != NULL ? mail_send (run, reader->to, text, about.provider == NULL && !reader->is_confirmed) : TASK_AGAIN;
     free (text);
     return end;
 }
@@ -527,9 +528,7 @@ enum task_end mail_deliver (
     take_language (&reader, about->language);
     enum task_end end = has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
     const uint64_t made_ms = bytes_get_u64 (task->task.b) >> 16; /* an id begins with its time */
-    bool is_short_lived =
-        mail_is_dropped_on_failure (about->news) || (about->provider == NULL && !is_confirmed && run->recipient_failed);
-    return end == TASK_AGAIN && is_short_lived && wall_ms () > made_ms + SHORT_LIFE_MS ? TASK_DEAD : end;
+    return end == TASK_AGAIN && run->is_expendable && wall_ms () > made_ms + SHORT_LIFE_MS ? TASK_DEAD : end;
 }
 
 enum task_end mail_deliver_to_customer (

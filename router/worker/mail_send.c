@@ -230,9 +230,10 @@ enum task_end mail_send (struct run *run, const char *to, const char *text, bool
     if (refusal == MAIL_REFUSAL_RECIPIENT && !anybody_can_cause && suspects_server (run))
         refusal = MAIL_REFUSAL_UNCLEAR;
     run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
+    run->is_expendable = anybody_can_cause && run->recipient_failed && strcmp (session.refused, "RCPT") == 0 &&
+                         strcasestr (session.reply, "relay") == NULL;
     /* This wording raises no alarm. */
-    if (refusal == MAIL_REFUSAL_RECIPIENT ||
-        (anybody_can_cause ? run->recipient_failed : defers_only (run, &session, to)))
+    if (refusal == MAIL_REFUSAL_RECIPIENT || run->is_expendable || defers_only (run, &session, to))
         run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);
     else
         explain (run, &session, code);

@@ -4,16 +4,16 @@
  * never abandoned here. While the table is crowded, the provider whose backlog is furthest above its share loses the newest
  * task of its longest queue. Each webhook is a queue, and so are the mails.
  *
- * Nodes take only 256 mails of each kind about accounts, so those that are stuck have a much lower limit of their own.
+ * Nodes take only 256 mails of each kind about accounts, and three for one address. So the refused mails that anybody can
+ * cause have a much lower limit of their own.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "router/worker/monitor.h"
-#include "schemas/formats/task_error.h"
 
 #define CROWDED_TASKS 3000
-#define STUCK_ACCOUNT_MAILS 100
+#define EXPENDABLE_TASKS 64
 #define SHARE_TASKS 300
 #define FAILING_SHARE_TASKS 30 /* of a provider that has a stuck task */
 
@@ -39,7 +39,7 @@ static int compare_jobs (const void *left, const void *right)
 }
 
 /* Returns the number of backlogs. */
-static size_t group (struct job **jobs, size_t count, long limit, struct range *queues, struct backlog *backlogs)
+static size_t group (struct job **jobs, size_t count, struct range *queues, struct backlog *backlogs)
 {
     size_t queues_count = 0, backlogs_count = 0;
     qsort (jobs, count, sizeof *jobs, compare_jobs);
@@ -58,8 +58,8 @@ static size_t group (struct job **jobs, size_t count, long limit, struct range *
             backlog->share = FAILING_SHARE_TASKS;
     }
     for (size_t i = 0; i < backlogs_count; i++) /* all shares together must fit */
-        if (backlogs[i].share * (long) backlogs_count > limit)
-            backlogs[i].share = limit / (long) backlogs_count;
+        if (backlogs[i].share * (long) backlogs_count > CROWDED_TASKS)
+            backlogs[i].share = CROWDED_TASKS / (long) backlogs_count;
     return backlogs_count;
 }
 
@@ -86,25 +86,32 @@ static void abandon (struct worker *worker, struct job *job)
     char provider[MAITRE_ID_TEXT_SIZE], about[MAITRE_ID_TEXT_SIZE];
     maitre_id_format (&job->task.provider, provider);
     maitre_id_format (&job->task.about, about);
-    const enum mail_news news = mail_task_news (&job->task);
-    if (mail_is_about_account (news))
-        snprintf (job->error, sizeof job->error, "%s: " TASK_ERROR_ADDRESS "is one of too many that are refused",
-            mail_news_name (news));
-    else
-        snprintf (
-            job->error, sizeof job->error, "too many tasks of this provider are waiting; retry when they are done");
+    snprintf (job->error, sizeof job->error, "too many tasks of this provider are waiting; retry when they are done");
     job->task.error = job->error;
     job->task.dead = job->task.has_dead = true;
     job->state = JOB_ENDED;
-    job->end = mail_is_dropped_on_failure (news) ? TASK_DONE : TASK_DEAD;
+    job->end = TASK_DEAD;
     monitor_count_overflow (worker, job);
     worker_say ("provider %s has too many waiting tasks: a %s about %s is abandoned", provider,
         job->task.kind == MAITRED_TASK_KIND_WEBHOOK ? "webhook" : "mail", about);
 }
 
-static void shed (struct shard *shard, size_t limit, bool only_account_mails)
+/* The oldest go first, and keep the error that they have. */
+static void shed_expendable (struct shard *shard)
 {
-    if (shard->jobs_count <= limit)
+    for (size_t i = shard->jobs_count, newer = 0; shard->jobs_count > EXPENDABLE_TASKS && i-- > 0;) {
+        struct job *job = shard->jobs[i];
+        if (job->state == JOB_WAITING && job->is_expendable && ++newer > EXPENDABLE_TASKS) {
+            job->end = TASK_DEAD;
+            shard_ended (shard->worker, job);
+        }
+    }
+}
+
+void overflow_shed (struct shard *shard)
+{
+    shed_expendable (shard);
+    if (shard->jobs_count <= CROWDED_TASKS)
         return;
     struct job **jobs = calloc (shard->jobs_count, sizeof *jobs);
     struct range *queues = calloc (shard->jobs_count, sizeof *queues);
@@ -112,16 +119,15 @@ static void shed (struct shard *shard, size_t limit, bool only_account_mails)
     size_t count = 0, pending = 0;
     for (size_t i = 0; i < shard->jobs_count && jobs != NULL; i++) {
         struct job *job = shard->jobs[i];
-        if (job->task.dead || (job->state == JOB_ENDED && job->end == TASK_DONE) ||
-            (only_account_mails && !(job->stuck && mail_is_about_account (mail_task_news (&job->task)))))
+        if (job->task.dead || (job->state == JOB_ENDED && job->end == TASK_DONE))
             continue;
         pending++;
         if (job->task.kind == MAITRED_TASK_KIND_WEBHOOK || job->stuck)
             jobs[count++] = job;
     }
-    if (pending > limit && queues != NULL && backlogs != NULL) {
-        size_t providers = group (jobs, count, (long) limit, queues, backlogs);
-        for (struct job *job; pending > limit && (job = take_excess (backlogs, providers)) != NULL;)
+    if (pending > CROWDED_TASKS && queues != NULL && backlogs != NULL) {
+        size_t providers = group (jobs, count, queues, backlogs);
+        for (struct job *job; pending > CROWDED_TASKS && (job = take_excess (backlogs, providers)) != NULL;)
             if (job_recall (shard->worker, job)) {
                 abandon (shard->worker, job);
                 pending--;
@@ -130,10 +136,4 @@ static void shed (struct shard *shard, size_t limit, bool only_account_mails)
     free (backlogs);
     free (queues);
     free (jobs);
-}
-
-void overflow_shed (struct shard *shard)
-{
-    shed (shard, STUCK_ACCOUNT_MAILS, true);
-    shed (shard, CROWDED_TASKS, false);
 }

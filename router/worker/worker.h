@@ -76,6 +76,7 @@ struct run {
     uint32_t later_ms;
     bool is_retry;
     bool recipient_failed; /* the operator's service works, but has refused this task */
+    bool is_expendable;    /* it has refused the address of a mail that anybody can cause */
 };
 
 /* Sets run->error; what others said may be in it. */
@@ -116,6 +117,7 @@ struct job {
     uint64_t duration_ms;  /* of its last attempt */
     uint64_t destination;  /* queue_destination; 0: a service of the operator's */
     bool recipient_failed; /* run->recipient_failed */
+    bool is_expendable;    /* run->is_expendable */
     bool stuck;            /* its recipient has failed, or that of the task in front of it */
     struct job *next;      /* in a line */
     char error[WORKER_ERROR_SIZE];
