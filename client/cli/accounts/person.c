@@ -76,22 +76,62 @@ int cli_reset_link (struct cli *cli)
 
 /* ---- who is meant, and all shards */
 
-/* By his login; or who has no account, by the number that his booking names as its customer. */
-static int find_user (
-    const struct cli *cli, struct maitre *client, const char *login, struct id *user, bool *has_account)
+enum meaning { MEANS_ANY, MEANS_LOGIN, MEANS_CUSTOMER };
+
+#define MEANING_HELP                                                                                                   \
+    "  --exact-login  mean the account with this login, even if the text is\n"                                         \
+    "                 somebody else's address or customer id\n"                                                        \
+    "  --customer     mean the customer with this id, even if it is a login too\n"
+
+static enum meaning take_meaning (struct cli *cli)
 {
-    struct find_user_request request = {.login = bytes_text (login)};
+    return cli_take_flag (cli, "--exact-login") ? MEANS_LOGIN
+           : cli_take_flag (cli, "--customer")  ? MEANS_CUSTOMER
+                                                : MEANS_ANY;
+}
+
+/* Anybody can register a login that spells a customer's id. */
+static int check_no_customer (const struct cli *cli, struct maitre *client, struct id id)
+{
+    struct export_request request = {.has_person = true, .person = id, .has_page_size = true, .page_size = 1};
+    void *before = NULL, *memory = NULL;
+    int code = CLI_OK;
+    do {
+        enum maitre_status status = cli_ask (client, METHOD_NUMBER_AUTH_EXPORT, &request, NULL, &memory);
+        free (before);
+        if (status != MAITRE_OK)
+            return status == MAITRE_PERMISSION_DENIED ? CLI_OK : failed (cli, client);
+        const struct export_reply *page = before = memory;
+        if (page->rows_count > 0)
+            code = cli_complain (CLI_USAGE, "this is a login and a customer id; add --exact-login or --customer");
+        request.has_page_token = page->page_token.len > 0;
+        request.page_token = page->page_token;
+    } while (code == CLI_OK && request.has_page_token);
+    free (before);
+    return code;
+}
+
+/* By the login, or for a guest without an account by the customer id of their booking. */
+static int find_user (
+    const struct cli *cli, struct maitre *client, enum meaning meaning, struct id *user, bool *has_account)
+{
+    struct find_user_request request = {.login = bytes_text (cli->argv[0]),
+        .has_exact_login = meaning == MEANS_LOGIN,
+        .exact_login = meaning == MEANS_LOGIN};
+    const bool is_id = meaning != MEANS_LOGIN && id_parse (request.login, user) == STATUS_OK;
     void *memory;
+    *has_account = false;
+    if (meaning == MEANS_CUSTOMER)
+        return is_id ? CLI_OK : cli_complain (CLI_USAGE, "a customer id has 32 hexadecimal digits");
     if (request.login.len > LOGIN_LEN_MAX)
         return cli_complain (CLI_USAGE, "a login has at most %d bytes", LOGIN_LEN_MAX);
     *has_account = cli_ask (client, METHOD_NUMBER_AUTH_FIND_USER, &request, NULL, &memory) == MAITRE_OK;
     if (!*has_account)
-        return maitre_error (client)->status == MAITRE_NOT_FOUND && id_parse (request.login, user) == STATUS_OK
-                   ? CLI_OK
-                   : failed (cli, client);
+        return maitre_error (client)->status == MAITRE_NOT_FOUND && is_id ? CLI_OK : failed (cli, client);
+    int code = is_id ? check_no_customer (cli, client, *user) : CLI_OK;
     *user = ((struct get_user_reply *) memory)->user;
     free (memory);
-    return CLI_OK;
+    return code;
 }
 
 /* ---- export */
@@ -105,19 +145,20 @@ int cli_person_export (struct cli *cli)
     char digits[ID_TEXT_LEN + 1];
     bool has_account;
     int code;
+    const enum meaning meaning = take_meaning (cli);
     if (cli->help || cli->argc > 1)
         return usage (cli, "maitre auth export [LOGIN | CUSTOMER]\n\n"
                            "Prints all data stored about you as JSON: account, bookings, orders,\n"
                            "invoices, memberships and messages. Only administrators may export someone\n"
                            "else's data. For a guest without an account, give the customer id from their\n"
-                           "booking.\n\n"
+                           "booking.\n\n" MEANING_HELP "\n"
                            "Example: maitre auth export >me.json\n");
     struct maitre *client = cli_client (cli, 16, &code);
     if (client == NULL)
         return code;
     json_t *request = json_object ();
     if (cli->argc == 1)
-        code = find_user (cli, client, cli->argv[0], &user, &has_account);
+        code = find_user (cli, client, meaning, &user, &has_account);
     if (code == CLI_OK && cli->argc == 1) {
         id_format (&user, digits);
         json_object_set_new (request, "person", json_string (digits));
@@ -171,15 +212,17 @@ static bool is_sure (const char *login, bool yes)
 }
 
 /* The account is locked first, so that nothing new comes, and deleted last, so that whoever is interrupted can begin again. */
-static int erase (const struct cli *cli, struct maitre *client, const char *login, uint64_t *emptied)
+static int erase (const struct cli *cli, struct maitre *client, enum meaning meaning, uint64_t *emptied)
 {
-    struct lock_request lock = {.login = bytes_text (login)};
-    struct delete_user_request delete = {.login = bytes_text (login)};
+    const char *login = cli->argv[0];
+    const bool exact = meaning == MEANS_LOGIN;
+    struct lock_request lock = {.login = bytes_text (login), .has_exact_login = exact, .exact_login = exact};
+    struct delete_user_request delete = {.login = bytes_text (login), .has_exact_login = exact, .exact_login = exact};
     struct maitre_cluster cluster;
     struct id user;
     void *memory = NULL;
     bool has_account;
-    int code = find_user (cli, client, login, &user, &has_account);
+    int code = find_user (cli, client, meaning, &user, &has_account);
     if (code != CLI_OK)
         return code;
     if (has_account && cli_ask (client, METHOD_NUMBER_AUTH_LOCK, &lock, NULL, &memory) != MAITRE_OK)
@@ -202,6 +245,7 @@ static int erase (const struct cli *cli, struct maitre *client, const char *logi
 int cli_person_erase (struct cli *cli)
 {
     bool yes = cli_take_flag (cli, "--yes");
+    const enum meaning meaning = take_meaning (cli);
     uint64_t emptied = 0;
     int code;
     if (cli->help || cli->argc != 1)
@@ -210,15 +254,14 @@ int cli_person_erase (struct cli *cli)
                            "messages, memberships and events. Bookings and payments are kept under the\n"
                            "customer id. Backups keep the details until they are deleted. For a guest\n"
                            "without an account, give the customer id from their booking. Requires the\n"
-                           "admin role.\n\n"
-                           "  --yes  erase without asking for confirmation\n\n"
+                           "admin role.\n\n" MEANING_HELP "  --yes          erase without asking for confirmation\n\n"
                            "Example: maitre auth erase alice\n");
     if (!is_sure (cli->argv[0], yes))
         return CLI_FAILED;
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
         return code;
-    code = erase (cli, client, cli->argv[0], &emptied);
+    code = erase (cli, client, meaning, &emptied);
     if (code == CLI_OK && cli->json)
         cli_print_json (json_pack ("{s:I}", "emptied", (json_int_t) emptied));
     else if (code == CLI_OK)
