@@ -9,7 +9,7 @@
 #define MAITRED_NODE_CALLS_FLOWS_INTERNAL_H
 
 #include "node/calls/calls.h"
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "schemas/generated/saved.h"
 #include "schemas/generated/signup.h"
 

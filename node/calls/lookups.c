@@ -14,7 +14,7 @@
  *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
  *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/accounts/signup/signup.h
  *   calendar.Export,              the account or API key of the link's maker: lookups_link.c
- *   catalog.CheckLink
+ *   catalog.CheckLink, AcceptInvitation
  *   privacy.Export, auth.CloseAccount, and every call with the link from a mail: lookups_privacy.c
  *   every call that names somebody else by a login that looks like an address: lookups_address.c
  */
@@ -164,6 +164,7 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         struct create_api_key_request key;
         struct delete_user_request deletion;
         struct check_link_request link;
+        struct accept_invitation_request invitation;
         struct calendar_export_request export;
         struct add_members_request members;
         struct groups_add_request group;
@@ -189,6 +190,7 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         break;
     case METHOD_NUMBER_CATALOG_CHECK_LINK:
     case METHOD_NUMBER_CALENDAR_EXPORT:
+    case METHOD_NUMBER_CATALOG_ACCEPT_INVITATION:
         lookups_link_begin (lookup, call, &request);
         break;
     case METHOD_NUMBER_CATALOG_SET_SHORT_NAME:
@@ -253,6 +255,8 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
     case METHOD_NUMBER_AUTH_DELETE_USER:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_3;
+    case METHOD_NUMBER_CATALOG_ACCEPT_INVITATION:
+        return caller->kind == PRINCIPAL_KIND_USER && calls->core->rules >= RULES_6;
     case METHOD_NUMBER_CATALOG_CHECK_LINK:
         return caller->kind != PRINCIPAL_KIND_ANONYMOUS;
     case METHOD_NUMBER_CALENDAR_EXPORT:

@@ -9,7 +9,7 @@
 bool lookups_address_applies (const struct calls *calls, const struct call *call)
 {
     const struct principal *caller = &call->principal;
-    if (calls->core->rules < RULES_6)
+    if (calls->core->rules < RULES_5)
         return false;
     switch (call->method->number) {
     case METHOD_NUMBER_MESSAGE_FIND_PERSON:
@@ -19,7 +19,8 @@ bool lookups_address_applies (const struct calls *calls, const struct call *call
     case METHOD_NUMBER_GROUPS_ADD:
         return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
     default:
-        return call->method->route == ROUTE_LOGIN && (caller->roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0 &&
+        return calls->core->rules >= RULES_6 && call->method->route == ROUTE_LOGIN &&
+               (caller->roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0 &&
                codec_field_by_name (call->method->request, BYTES_LITERAL ("exact_login")) != NULL;
     }
 }

@@ -3,7 +3,7 @@
 #define MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 
 #include "node/calls/calls.h"
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/link.h"
 #include "schemas/generated/members.h"

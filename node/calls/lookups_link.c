@@ -1,5 +1,8 @@
 /* A link ends with the account or API key of its maker (node/services/base/link.h). calendar.Export and catalog.CheckLink
- * therefore read the link first, then its maker's account, and if there is none, the list of API keys. */
+ * therefore read the link first, then its maker's account, and if there is none, the list of API keys.
+ * catalog.AcceptInvitation does the same, but an invitation outlasts a key, because it cannot be handed over. */
+#include <sodium/crypto_hash_sha256.h>
+
 #include "node/calls/lookups_internal.h"
 #include "node/services/base/link.h"
 
@@ -34,7 +37,16 @@ void lookups_link_begin (struct lookup *lookup, const struct call *call, const v
 {
     const struct calendar_export_request *export = request;
     const struct check_link_request *check = request;
+    const struct accept_invitation_request *accept = request;
     lookup->check = CHECK_LINK;
+    if (call->method->number == METHOD_NUMBER_CATALOG_ACCEPT_INVITATION) {
+        uint8_t digest[crypto_hash_sha256_BYTES];
+        crypto_hash_sha256 (digest, accept->code.data, accept->code.len);
+        add_question (lookup, METHOD_NUMBER_CATALOG_CHECK_LINK, id_hash (&accept->provider),
+            &(struct check_link_request){
+                .link = accept->provider, .has_invitation = true, .invitation = bytes_of (digest, sizeof digest)});
+        return;
+    }
     if (call->method->number == METHOD_NUMBER_CALENDAR_EXPORT)
         add_question (lookup, METHOD_NUMBER_CALENDAR_GET, id_hash (&export->calendar),
             &(struct calendar_request){.calendar = export->calendar});
@@ -58,15 +70,20 @@ static void end_link (struct calls *calls, struct lookup *lookup, struct call *c
 {
     if (call->method->number == METHOD_NUMBER_CALENDAR_EXPORT)
         remove_export_key (lookup);
+    else if (call->method->number == METHOD_NUMBER_CATALOG_ACCEPT_INVITATION)
+        call_refuse (calls, call, STATUS_NOT_FOUND, "NO_INVITATION",
+            "the invitation's maker may no longer invite; ask the owner for a new one", 0);
     else
         call_refuse (calls, call, STATUS_NOT_FOUND, "NO_LINK", LINK_ENDED_MESSAGE, 0);
 }
 
-static bool key_holds (const struct core *core, const struct link_maker *maker, const struct list_api_keys_reply *page)
+static bool key_holds (const struct core *core, const struct call *call, const struct link_maker *maker,
+    const struct list_api_keys_reply *page)
 {
     uint64_t now_ms = core->wall_median_ms != 0 ? core->wall_median_ms : clock_wall_ms ();
     bool listed = page->keys_count > 0 && id_equal (&page->keys->key, &maker->who);
-    return link_key_holds (maker, listed ? page->keys : NULL, now_ms);
+    return (listed && call->method->number == METHOD_NUMBER_CATALOG_ACCEPT_INVITATION) ||
+           link_key_holds (maker, listed ? page->keys : NULL, now_ms);
 }
 
 void lookups_link_answered (
@@ -91,7 +108,7 @@ void lookups_link_answered (
         call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
             "another shard gave no usable answer; send the same request again", CALL_RETRY_MS);
     } else if (asked->number == METHOD_NUMBER_AUTH_LIST_API_KEYS) {
-        if (!key_holds (calls->core, &lookup->maker, &reply.page))
+        if (!key_holds (calls->core, call, &lookup->maker, &reply.page))
             end_link (calls, lookup, call);
     } else if (asked->number == METHOD_NUMBER_AUTH_GET_USER) {
         if (!link_account_holds (&lookup->maker, &reply.user))

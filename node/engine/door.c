@@ -5,7 +5,7 @@
 #include "node/engine/engine_internal.h"
 #include "node/members/recovery.h"
 #include "node/calls/read_barrier.h"
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/actor.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "test/support/services_rig.h"
 

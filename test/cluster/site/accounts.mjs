@@ -465,6 +465,6 @@ task ("a user sees their other sessions, and ends them", async () => {
   await checkPage (page, "accounts-sessions");
   await press (page, "End all other sessions");
   await see (page, "You are not logged in anywhere else.");
-  await until (async () => (await call ("GET", "/v1/me", { token: user.token })).status === 401, "the token ends");
+  await until (async () => (await call ("GET", "/v1/me", { token: user.token })).code === 401, "the token ends");
   assert.equal ((await page.request.get ("/v1/me")).status (), 200);
 });

@@ -1,12 +1,13 @@
 // Sessions, addresses and mailed links, where a node needs several shards, and the mail that anybody can cause.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { call, password, person } from "../gateway/door.mjs";
 import { admin, ask, beside, provider, random, until, worker } from "./rig.mjs";
 import { mailServer } from "./smtp.mjs";
 
 const post = async (path, body, token) => (await call ("POST", path, { body, token })).json;
-const works = async token => (await call ("GET", "/v1/me", { token })).status === 200;
+const works = async token => (await call ("GET", "/v1/me", { token })).code === 200;
 const ends = token => until (async () => !await works (token), "the end of a token");
 const newAddress = () => `${random (6)}@example.com`;
 const proven = async email => ({ email, proof: (await ask ("auth.ProveEmail", { email })).proof });
@@ -87,6 +88,25 @@ test ("nothing that is meant for an address reaches a login that looks like it",
   assert.equal ((await ask ("message.FindPerson", { login: own }, writer.token)).login, own);
 });
 
+test ("an invitation ends with the account of its maker", async () => {
+  for (const [method, expected] of [["auth.FindUser", undefined], ["auth.Lock", "NO_INVITATION"], ["auth.DeleteUser", "NO_INVITATION"]]) {
+    const maker = await person (), { login, token } = await person (), id = await provider (), code = random (16);
+    await ask ("catalog.AddMembers", { provider: id, members: [{ login: maker.login, role: "owner" }] });
+    const { invitation } = await ask ("catalog.InviteMember", { provider: id, email: newAddress (), role: "owner" }, maker.token);
+    await ask ("catalog.IssueInvitation", { provider: id, invitation, code });
+    await ask (method, { login: maker.login });
+    assert.equal ((await post (`/v1/providers/${id}/invitations/accept`, { login, code }, token)).reason, expected);
+  }
+});
+
+test ("a login that spells a customer's id does not divert an export", async () => {
+  const { login, session: { user } } = await person ();
+  const run = (...more) => spawnSync (`${process.env.BIN}/maitre`, ["auth", "export", user, ...more], { encoding: "utf8" });
+  await post ("/v1/register", { login: user, password });
+  assert.equal (run ().status, 2);
+  assert.deepEqual (["--customer", "--exact-login"].map (flag => JSON.parse (run (flag).stdout).rows[0].account.login), [login, user]);
+});
+
 test ("a provider's name that is an address is not shown", async () => {
   const { login } = await ask ("auth.LoginByIdentity", { identity: newIdentity (), profile: { name: "ida.berg@example.com" } }, gateway);
   assert.doesNotMatch (JSON.stringify (await ask ("message.FindPerson", { login }, (await person ()).token)), /berg/);
@@ -107,7 +127,7 @@ test ("links that cannot be delivered neither fill a shard nor stay long", async
   const waiting = async () => (await ask ("work.List", { page_size: 1000 })).tasks;
   await withMail (deferred, () => until (async () => {
     const tasks = await waiting ();
-    return tasks.length === 100 && tasks.every (one => one.error?.includes (": the address "));
+    return tasks.length === 64 && tasks.every (one => one.error?.includes (": the address "));
   }, "a bounded queue, with errors that raise no alarm"));
   assert.deepEqual ((await ask ("work.List", { dead: true })).tasks, []);
   await withMail (undefined, () => until (async () => (await waiting ()).length === 0, "an empty queue"));

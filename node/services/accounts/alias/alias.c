@@ -1,6 +1,6 @@
 #include "node/services/accounts/alias/alias.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/base/rows.h"
 

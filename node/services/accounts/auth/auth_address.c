@@ -12,7 +12,7 @@
  */
 #include "node/services/accounts/auth/auth.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/contact/contact.h"
 
 #define HOUR_MS UINT64_C (3600000)

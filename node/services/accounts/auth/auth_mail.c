@@ -2,7 +2,7 @@
  * Confirming needs both the code and the account, so that a stranger's click on the link confirms nothing. */
 #include "node/services/accounts/auth/auth.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/messaging/work/work.h"
 #include "schemas/generated/alias.h"
@@ -30,8 +30,8 @@ static bool add_task (struct service_call *call, enum auth_mail mail, const stru
     }
     struct task task = {.kind = TASK_KIND_MAIL, .about = *about, .has_data = true, .data = bytes_of (data, len)};
     uint64_t tasks = work_load_mark (call).tasks;
-    if (tasks >= CROWDED_TASKS &&
-        work_count_waiting (call, TASK_KIND_MAIL, about, bytes_of (data, HEAD_BYTES)) >= REPEATS_MAX) {
+    if (tasks >= CROWDED_TASKS && work_count_waiting (call, TASK_KIND_MAIL, about,
+                                      bytes_of (data, mail == AUTH_MAIL_REGISTER ? HEAD_BYTES : len)) >= REPEATS_MAX) {
         work_add_nothing (
             call, place); /* those that wait stand for it, so one account or address cannot fill the queue */
         return true;

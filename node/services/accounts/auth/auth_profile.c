@@ -1,7 +1,7 @@
 /* What a user says of himself. */
 #include "node/services/accounts/auth/auth.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/contact/contact.h"
 #include "schemas/runtime/assert.h"
 

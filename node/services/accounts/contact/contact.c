@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/legal/legal.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/pay.h"
@@ -109,7 +110,7 @@ static bool drop_name (const struct contact *change, bool *has_note, struct byte
 static void readdress (
     const struct service_call *call, const struct contact *change, struct bytes old, bool *has, uint64_t *at_ms)
 {
-    if (!change->has_email || old.len == 0 || bytes_equal (old, change->email))
+    if (!change->has_email || old.len == 0 || alias_same_email (old, change->email))
         return;
     *has = true;
     *at_ms = call->time_ms > *at_ms ? call->time_ms : *at_ms + 1;

@@ -1,4 +1,4 @@
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 
 #include <sodium/crypto_hash_sha256.h>
 

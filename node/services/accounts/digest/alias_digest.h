@@ -1,9 +1,9 @@
 /* The digests by which the directory knows aliases.
  *
- * Module: node/services/accounts/alias, pure. It needs no state, so the node that receives a call may use it too.
+ * Module: node/services/accounts/digest, pure. It needs no state, so the node that receives a call may use it too.
  */
-#ifndef MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_DIGEST_H
-#define MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_DIGEST_H
+#ifndef MAITRED_NODE_SERVICES_ACCOUNTS_DIGEST_ALIAS_DIGEST_H
+#define MAITRED_NODE_SERVICES_ACCOUNTS_DIGEST_ALIAS_DIGEST_H
 
 #include "schemas/generated/alias.h"
 

@@ -1,7 +1,7 @@
 /* groups.Add, Invite, Remove and List. */
 #include "node/services/accounts/group/group.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/base/rights.h"

@@ -2,7 +2,7 @@
  * for a week, and while whoever made it is still an owner. */
 #include "node/services/accounts/members/members.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/group/group.h"

@@ -144,8 +144,14 @@ void person_export_booking_read (struct service_call *call)
     contact_index_export (call, data, request->from_message);
     if (call->rules >= RULES_6 && (booking->is_customer || service_is_operator (call))) {
         size_t parts = list_parts (call, &request->about, &data->reservation, related);
-        data->related_count = add_ids (
+        size_t all = add_ids (
             call, key_entity (TABLE_CHANGE_REQUEST, &request->about), related, parts, parts + REQUESTS_ERASED_MAX);
+        data->related_count = parts;
+        for (size_t i = parts; i < all; i++) {
+            const struct key own = key_pair (TABLE_CUSTOMER_RESERVATION, &data->reservation.customer, &related[i]);
+            if (service_exists (call, &own))
+                related[data->related_count++] = related[i];
+        }
         data->related = related;
         data->has_related = data->related_count > 0;
     }

@@ -5,6 +5,7 @@
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/ordering/order/order.h"
 
@@ -24,7 +25,8 @@ void person_get_contact_read (struct service_call *call)
         return;
     }
     const struct profile *profile = &user.profile;
-    struct contact contact = {.has_name = profile->has_name || user.has_display_name,
+    struct contact contact = {.has_name = (profile->has_name || user.has_display_name) &&
+                                          !(user.has_identity && alias_looks_like_email (profile->name)),
         .name = profile->has_name ? profile->name : user.display_name,
         .has_telephone = profile->has_telephone,
         .telephone = profile->telephone,

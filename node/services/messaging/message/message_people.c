@@ -1,7 +1,7 @@
 /* Who talks with whom: message.FindPerson, Start, ContactProvider, AddPeople, Leave. */
 #include "node/services/messaging/message/message.h"
 
-#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/digest/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"

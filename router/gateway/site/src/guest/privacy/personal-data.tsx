@@ -25,13 +25,30 @@ async function readMessages(about: string, provider?: string) {
   return messages;
 }
 
+/** Every page of these bookings' exports. One may be gone with its business. */
+async function readRelated(first: string[] = []) {
+  const pages: Schemas["PrivacyExportReply"][] = [];
+  const ids = new Set(first);
+  for (const about of ids) {
+    let from_message: number | undefined;
+    do {
+      const page = await read("/v1/personal-data/{about}", { about, from_message }).catch((error: unknown) => {
+        if (!isRefusal(error, "NO_BOOKING")) throw error;
+      });
+      if (page) pages.push(page);
+      page?.related?.forEach(id => ids.add(id));
+      from_message = page?.next_message;
+    } while (from_message);
+  }
+  return pages;
+}
+
 /** An owner names their `provider`. */
 export async function readPersonalData(about: string, provider?: string) {
   const data = await read("/v1/personal-data/{about}", { about });
   const bill = await read("/v1/bills/{about}", { about });
   const messages = await readMessages(about, provider);
-  const related = [];
-  for (const id of data.related ?? []) related.push(await read("/v1/personal-data/{about}", { about: id }));
+  const related = await readRelated(data.related);
   return {
     ...data,
     next_message: undefined,
