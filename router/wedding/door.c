@@ -287,6 +287,14 @@ static void completed (
     wedding->requests--;
 }
 
+/* A zero byte would end the text early, so a text with %00 stays as it came, and names nothing. */
+static size_t unescape (void *user, struct MHD_Connection *connection, char *text)
+{
+    (void) user;
+    (void) connection;
+    return strstr (text, "%00") != NULL ? strlen (text) : MHD_http_unescape (text);
+}
+
 struct MHD_Daemon *door_open (struct wedding *wedding, int fd)
 {
     for (size_t i = 0; i + 1 < sizeof wedding->form_secret; i++)
@@ -295,5 +303,6 @@ struct MHD_Daemon *door_open (struct wedding *wedding, int fd)
         MHD_USE_THREAD_PER_CONNECTION | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_POLL | MHD_USE_ITC, 0, NULL, NULL,
         handle, wedding, MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_NOTIFY_COMPLETED, completed, wedding,
         MHD_OPTION_CONNECTION_TIMEOUT, (unsigned) IDLE_S, MHD_OPTION_CONNECTION_LIMIT, (unsigned) CONNECTIONS_MAX,
-        MHD_OPTION_THREAD_STACK_SIZE, (size_t) STACK_BYTES, MHD_OPTION_END);
+        MHD_OPTION_THREAD_STACK_SIZE, (size_t) STACK_BYTES, MHD_OPTION_UNESCAPE_CALLBACK, unescape, NULL,
+        MHD_OPTION_END);
 }

@@ -47,7 +47,7 @@ target_link_libraries(simulated_product PUBLIC simulator ${ZXCVBN})
 # A chaos scenario in the simulator. The program stands beside the other programs of `maitre chaos`.
 file(GLOB scenario_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenario/*.c)
 add_library(simulator_scenario OBJECT ${scenario_sources})
-target_link_libraries(simulator_scenario PUBLIC simulator chaos_core)
+target_link_libraries(simulator_scenario PUBLIC simulator chaos_core safeguard)
 function(scenario_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE simulator_scenario)

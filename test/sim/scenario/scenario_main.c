@@ -4,6 +4,7 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include "schemas/safeguard/safeguard.h"
 #include "test/sim/number.h"
 #include "test/sim/planted.h"
 #include "test/sim/scenario/scenario.h"
@@ -112,6 +113,7 @@ int main (int argc, char **argv)
     static char text[FILE_BYTES_MAX + 1];
     bool has_seed = false, trace = false;
     size_t len = 0;
+    safeguard_program (2);
     if (argc == 2 && (strcmp (argv[1], "--help") == 0 || strcmp (argv[1], "-h") == 0)) {
         fputs (usage, stdout);
         return 0;
