@@ -17,6 +17,7 @@ bool lookups_address_applies (const struct calls *calls, const struct call *call
     case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
     case METHOD_NUMBER_GROUPS_ADD:
+    case METHOD_NUMBER_CATALOG_REMOVE_MEMBER:
         return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
     default:
         return calls->core->rules >= RULES_6 && call->method->route == ROUTE_LOGIN &&
@@ -52,7 +53,9 @@ static size_t named_logins (const struct method *method, const void *request, st
             logins[count] = group->logins[count];
         return count;
     default:
-        memcpy (logins, (const uint8_t *) request + method->request->fields[0].offset, sizeof *logins);
+        memcpy (logins,
+            (const uint8_t *) request + codec_field_by_name (method->request, BYTES_LITERAL ("login"))->offset,
+            sizeof *logins);
         return exact == NULL || ((const uint8_t *) request)[exact->offset] == 0;
     }
 }
@@ -104,8 +107,8 @@ void lookups_address_answered (
     else if (answers (question, answer, METHOD_NUMBER_AUTH_GET_ALIASES, &owner) && bytes_equal (owner.email, digest) &&
              !bytes_equal (alias_digest_email (owner.login, (uint8_t[ALIAS_DIGEST_BYTES]){0}), digest))
         call_refuse (calls, call, STATUS_FAILED_PRECONDITION, "AMBIGUOUS_LOGIN",
-            "one account has this login, and another has confirmed it as its address; invite the address, or ask the "
-            "person for their login",
+            "this is one account's login and another's address; invite the address, or name the person by their own "
+            "login or id (operators: exact_login)",
             0);
     else
         lookups_address_next (lookup, call, &calls->core->arena);

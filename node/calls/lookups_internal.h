@@ -42,6 +42,7 @@ struct lookup {
     struct question questions[QUESTIONS_MAX];
     uint64_t name_fence;     /* from the answer to SHORT_NAME_PREPARE */
     struct link_maker maker; /* of CHECK_LINK */
+    uint64_t invited_ms;     /* the same; 0: the link is no invitation */
     size_t login_users_count;
     struct id login_users[QUESTIONS_MAX]; /* from the answers to CHECK_LOGINS */
     size_t profile_len;                   /* of the answer to CHECK_PROFILE; 0: none came */

@@ -111,13 +111,15 @@ void lookups_link_answered (
         if (!key_holds (calls->core, call, &lookup->maker, &reply.page))
             end_link (calls, lookup, call);
     } else if (asked->number == METHOD_NUMBER_AUTH_GET_USER) {
-        if (!link_account_holds (&lookup->maker, &reply.user))
+        if (!link_account_holds (&lookup->maker, &reply.user) ||
+            (lookup->invited_ms != 0 && lookup->invited_ms <= reply.user.locked_ms))
             end_link (calls, lookup, call);
     } else if (asked->number == METHOD_NUMBER_CALENDAR_GET) {
         if (link_maker_of_calendar (&reply.found.calendar, &lookup->maker))
             ask_for_maker (lookup);
     } else if (reply.link.has_maker) {
         lookup->maker = reply.link.maker;
+        lookup->invited_ms = reply.link.invited_ms;
         ask_for_maker (lookup);
     }
 }

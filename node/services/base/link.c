@@ -87,14 +87,18 @@ bool link_successor_of_key (const struct api_key *key, uint64_t now_ms, struct l
            (!key->has_scope || key->scope == KEY_SCOPE_ALL_PROVIDERS || key->scope == KEY_SCOPE_MEMBERSHIPS);
 }
 
-static bool find_inviter (struct service_call *call, const struct check_link_request *request, struct link_maker *maker)
+static bool find_inviter (
+    struct service_call *call, const struct check_link_request *request, struct check_link_reply *reply)
 {
     const struct key key = key_entity (TABLE_INVITATIONS, &request->link);
     struct staff_invitations all = {0};
     (void) service_load (call, &key, &staff_invitations_type, &all);
     for (size_t i = 0; i < all.invitations_count; i++)
         if (bytes_equal (all.invitations[i].digest, request->invitation)) {
-            *maker = all.invitations[i].maker;
+            *reply = (struct check_link_reply){.has_maker = true,
+                .maker = all.invitations[i].maker,
+                .has_invited_ms = true,
+                .invited_ms = id_time_ms (&all.invitations[i].invitation)};
             return true;
         }
     return false;
@@ -110,8 +114,7 @@ void link_check_read (struct service_call *call)
     struct hook hook;
     bool works = false;
     if (request->has_invitation) {
-        works = reply.has_maker =
-            rights_may (call, &request->link, RIGHT_MANAGE) && find_inviter (call, request, &reply.maker);
+        works = rights_may (call, &request->link, RIGHT_MANAGE) && find_inviter (call, request, &reply);
     } else if (service_load (call, &hook_key, &hook_type, &hook)) {
         reply = (struct check_link_reply){.has_maker = hook.has_maker, .maker = hook.maker};
         works = rights_may (call, &hook.provider, RIGHT_MANAGE) &&

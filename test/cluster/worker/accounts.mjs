@@ -76,7 +76,7 @@ test ("nothing that is meant for an address reaches a login that looks like it",
     ["message.FindPerson", { login }, writer.token],
     ["message.Start", { conversation: beside (id), title: "Door code", login: writer.login, people: [{ login }] }, writer.token],
     ["catalog.AddMembers", { provider: id, members: [{ login: writer.login, role: "staff" }, { login, role: "staff" }] }],
-    ["groups.Add", { provider: id, group: "Members", logins: [login] }],
+    ["groups.Add", { provider: id, group: "Members", logins: [login] }], ["catalog.RemoveMember", { provider: id, login }],
     ["auth.ResetPassword", { login, password }], ["auth.FindUser", { login }], ["auth.Lock", { login }], ["auth.DeleteUser", { login }],
   ])
     await assert.rejects (ask (method, request, token), /AMBIGUOUS_LOGIN/, method);
@@ -89,12 +89,17 @@ test ("nothing that is meant for an address reaches a login that looks like it",
 });
 
 test ("an invitation ends with the account of its maker", async () => {
-  for (const [method, expected] of [["auth.FindUser", undefined], ["auth.Lock", "NO_INVITATION"], ["auth.DeleteUser", "NO_INVITATION"]]) {
+  for (const [method, expected] of Object.entries ({ "auth.FindUser": undefined, "auth.Lock": "NO_INVITATION",
+    "auth.DeleteUser": "NO_INVITATION", "catalog.AddMembers": "NO_INVITATION" })) {
     const maker = await person (), { login, token } = await person (), id = await provider (), code = random (16);
     await ask ("catalog.AddMembers", { provider: id, members: [{ login: maker.login, role: "owner" }] });
     const { invitation } = await ask ("catalog.InviteMember", { provider: id, email: newAddress (), role: "owner" }, maker.token);
     await ask ("catalog.IssueInvitation", { provider: id, invitation, code });
-    await ask (method, { login: maker.login });
+    if (method === "catalog.AddMembers")
+      for (const role of ["kitchen", "owner"]) await ask (method, { provider: id, members: [{ login: maker.login, role }] });
+    else
+      await ask (method, { login: maker.login });
+    if (method === "auth.Lock") await ask (method, { login: maker.login, unlock: true });
     assert.equal ((await post (`/v1/providers/${id}/invitations/accept`, { login, code }, token)).reason, expected);
   }
 });

@@ -5,7 +5,7 @@
  *   second factor   all                      none                 yes
  *   identity        the former identity's    none                 yes
  *   address         none                     see auth_address.c   to the former address
- *   lock            all                      reset, confirmation  to a confirmed address
+ *   lock            all                      all                  to a confirmed address
  *   deletion        all                      all                  to a confirmed address
  *
  * The node that the client asked then ends the sessions' access tokens: node/calls/ended_tokens.c and flows_sessions.c.
@@ -70,8 +70,11 @@ void auth_change (struct service_call *call, struct user_record *user, struct by
     }
     if (has_new_password || is_shut)
         auth_forget_code (user);
-    if (is_shut)
+    if (is_shut) {
         user->confirmation.open = false;
+        user->has_locked_ms = user->locked && call->rules >= RULES_6;
+        user->locked_ms = call->time_ms;
+    }
     if (user->deleted)
         work_remove_dead_of (call, &user->user); /* a notice may have a former address */
     if (has_new_password || is_shut || user->has_factor != before.has_factor)

@@ -28,6 +28,8 @@ static void answer_user (struct service_call *call, const struct user_record *us
         .created_ms = user->created_ms,
         .has_display_name = user->has_display_name,
         .display_name = user->display_name,
+        .has_locked_ms = user->has_locked_ms,
+        .locked_ms = user->locked_ms,
         .has_locked = user->locked,
         .locked = user->locked};
     service_reply_ok (call, &get_user_reply_type, &reply);

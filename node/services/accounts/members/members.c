@@ -197,6 +197,7 @@ void members_add (struct service_call *call, const struct provider *present, con
         store_owner (call, &provider);
     for (size_t i = 0; i < request->members_count; i++)
         store (call, &members[i]);
+    members_end_invitations (call, &request->provider);
     finish (call, &provider, count);
 }
 
@@ -261,6 +262,7 @@ void members_remove_apply (struct service_call *call)
     }
     struct key key = key_pair (TABLE_MEMBER, &request->provider, &who);
     service_remove (call, &key);
+    members_end_invitations (call, &request->provider);
     finish (call, &provider, count - 1);
 }
 

@@ -43,5 +43,7 @@ service_apply members_require_factor_apply;
 
 /* members_invite.c */
 service_apply members_invite_apply, members_withdraw_apply, members_issue_apply, members_accept_apply;
+/* Removes the invitations of those who are no longer owners. */
+void members_end_invitations (struct service_call *call, const struct id *provider);
 
 #endif

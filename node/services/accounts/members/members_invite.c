@@ -41,6 +41,16 @@ static bool drop (struct staff_invitations *all, struct bytes email)
     return all->invitations_count < count;
 }
 
+void members_end_invitations (struct service_call *call, const struct id *provider)
+{
+    struct staff_invitations all = load (call, provider), kept = {.invitations = all.invitations};
+    for (size_t i = 0; i < all.invitations_count; i++)
+        if (link_maker_manages (call, provider, &all.invitations[i].maker))
+            kept.invitations[kept.invitations_count++] = all.invitations[i];
+    if (kept.invitations_count < all.invitations_count)
+        store (call, provider, &kept);
+}
+
 static void refuse_unknown (struct service_call *call)
 {
     service_refuse (call, STATUS_NOT_FOUND, "NO_INVITATION",
