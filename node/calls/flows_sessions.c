@@ -11,8 +11,9 @@ static void end_next_token (struct flow *flow)
         flow->step = flow->ended.then;
         return;
     }
+    const struct id *session = &flow->ended.sessions[--flow->ended.count];
     struct end_tokens_request request = {
-        .id = identity_session_name (&flow->user, &flow->ended.sessions[--flow->ended.count]),
+        .id = id_is_zero (session) ? flow->user : identity_session_name (&flow->user, session),
         .at_ms = flow->ended.at_ms,
         .ends = true};
     flow_try (flow, METHOD_NUMBER_AUTH_END_TOKENS, &request, end_next_token);

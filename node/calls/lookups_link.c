@@ -1,6 +1,6 @@
 /* A link ends with the account or API key of its maker (node/services/base/link.h). calendar.Export and catalog.CheckLink
  * therefore read the link first, then its maker's account, and if there is none, the list of API keys.
- * catalog.AcceptInvitation does the same, but an invitation outlasts a key, because it cannot be handed over. */
+ * catalog.AcceptInvitation does the same. */
 #include <sodium/crypto_hash_sha256.h>
 
 #include "node/calls/lookups_internal.h"
@@ -77,13 +77,11 @@ static void end_link (struct calls *calls, struct lookup *lookup, struct call *c
         call_refuse (calls, call, STATUS_NOT_FOUND, "NO_LINK", LINK_ENDED_MESSAGE, 0);
 }
 
-static bool key_holds (const struct core *core, const struct call *call, const struct link_maker *maker,
-    const struct list_api_keys_reply *page)
+static bool key_holds (const struct core *core, const struct link_maker *maker, const struct list_api_keys_reply *page)
 {
     uint64_t now_ms = core->wall_median_ms != 0 ? core->wall_median_ms : clock_wall_ms ();
     bool listed = page->keys_count > 0 && id_equal (&page->keys->key, &maker->who);
-    return (listed && call->method->number == METHOD_NUMBER_CATALOG_ACCEPT_INVITATION) ||
-           link_key_holds (maker, listed ? page->keys : NULL, now_ms);
+    return link_key_holds (maker, listed ? page->keys : NULL, now_ms);
 }
 
 void lookups_link_answered (
@@ -108,7 +106,7 @@ void lookups_link_answered (
         call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
             "another shard gave no usable answer; send the same request again", CALL_RETRY_MS);
     } else if (asked->number == METHOD_NUMBER_AUTH_LIST_API_KEYS) {
-        if (!key_holds (calls->core, call, &lookup->maker, &reply.page))
+        if (!key_holds (calls->core, &lookup->maker, &reply.page))
             end_link (calls, lookup, call);
     } else if (asked->number == METHOD_NUMBER_AUTH_GET_USER) {
         if (!link_account_holds (&lookup->maker, &reply.user) ||

@@ -103,6 +103,8 @@ static int find_owner (struct directory *directory, const char *name, struct id 
         free (memory);
         return CLI_OK;
     }
+    if (strcmp (maitre_error (directory->client)->reason, "AMBIGUOUS_LOGIN") == 0)
+        return cli_failed (directory->cli, maitre_error (directory->client));
     int code = directory_find (directory, DIRECTORY_PROVIDER, name, &known);
     if (code == CLI_OK)
         *found = known->id;

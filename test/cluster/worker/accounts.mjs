@@ -46,6 +46,25 @@ test ("an identity's tokens end with it, the password's stay, and each change is
   await mailTo (email, /deleted/);
 }));
 
+test ("an identity's token ends with it, also if its session has made room for others", async () => {
+  const { login } = await person (), identity = newIdentity ();
+  await ask ("auth.LinkIdentity", { login, password, identity }, gateway);
+  const { web_token } = await ask ("auth.LoginByIdentity", { identity }, gateway);
+  for (let i = 0; i < 33; i++) await ask ("auth.LoginByIdentity", { identity }, gateway);
+  assert.ok (await works (web_token));
+  await post ("/v1/login/unlink", { login, password });
+  await ends (web_token);
+});
+
+test ("an invitation ends with the API key that made it", async () => {
+  const key = await post ("/v1/keys", { name: "agent", roles: ["operator"] }, admin), id = await provider (), code = random (16);
+  const { invitation } = await ask ("catalog.InviteMember", { provider: id, email: newAddress (), role: "owner" }, key.token);
+  const { login, token } = await person ();
+  await ask ("catalog.IssueInvitation", { provider: id, invitation, code });
+  await ask ("auth.RevokeApiKey", { key: key.id });
+  assert.equal ((await post (`/v1/providers/${id}/invitations/accept`, { login, code }, token)).reason, "NO_INVITATION");
+});
+
 test ("a reused refresh token ends the access token, which then ends no other session", async () => {
   const { login, session: first } = await person ();
   const refresh = ({ session, sequence, refresh_token }) => post ("/v1/refresh", { login, session, sequence, refresh_token });

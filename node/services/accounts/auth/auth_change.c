@@ -19,7 +19,8 @@ static bool keeps_identity (const struct user_record *before, const struct user_
     return before->has_identity ? auth_has_identity (after, &before->identity) : !after->has_identity;
 }
 
-/* A session of an earlier release may be the identity's, so it ends too. */
+/* A session of an earlier release may be the identity's, so it ends too. One that has made room for another has no row,
+ * but may still have a valid token, which ends only with all of the account's. */
 static void end_identity_sessions (struct service_call *call, struct user_record *user)
 {
     const struct list_sessions_reply open = auth_load_sessions (call, &user->user);
@@ -31,6 +32,11 @@ static void end_identity_sessions (struct service_call *call, struct user_record
             service_remove (call, &key);
             ended[count++] = row->session;
         }
+    if (user->has_evicted_ms && call->time_ms < user->evicted_ms + 2 * (uint64_t) AUTH_ACCESS_TTL_MS) {
+        (void) auth_remove_sessions (call, &user->user, NULL);
+        ended[0] = (struct id){{0}};
+        count = 1;
+    }
     if (count == 0 || call->rules < RULES_6)
         return;
     user->has_ended_sessions = true;

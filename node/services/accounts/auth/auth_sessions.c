@@ -113,13 +113,18 @@ bool auth_login_guard (struct service_call *call)
 }
 
 /* Session ids are request ids: in the order of their time. */
-static void make_room_for_session (struct service_call *call, const struct id *user)
+static void make_room_for_session (struct service_call *call, struct user_record *user)
 {
-    const struct list_sessions_reply all = auth_load_sessions (call, user);
+    const struct list_sessions_reply all = auth_load_sessions (call, &user->user);
     if (all.sessions_count < AUTH_SESSIONS_MAX)
         return;
-    struct key key = session_key (user, &all.sessions[0].session);
+    struct key key = session_key (&user->user, &all.sessions[0].session);
     service_remove (call, &key);
+    if (all.sessions[0].by_identity) {
+        user->has_evicted_ms = true;
+        user->evicted_ms = call->time_ms;
+        auth_store_user (call, user);
+    }
 }
 
 /* The guard has verified the caller; a request id stands for at most one session, because a repeat of it is replayed. */
@@ -137,7 +142,7 @@ void auth_begin_session (struct service_call *call, struct user_record *user, st
 {
     if (!auth_factor_check (call, user, otp))
         return;
-    make_room_for_session (call, &user->user);
+    make_room_for_session (call, user);
     struct session_record session = {.sequence = 1, .issued_ms = call->time_ms, .has_otp_digest = user->has_factor};
     session.has_created_ms = session.has_by_identity = call->rules >= RULES_6;
     session.created_ms = call->time_ms;
