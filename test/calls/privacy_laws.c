@@ -57,7 +57,8 @@ static void mark_text (
 static void mark_map (
     struct calls_world *world, const struct calls_call *call, const struct codec_type *type, uint8_t *map)
 {
-    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++) {
+    for (const struct codec_field *field = type->fields; field != NULL && field < type->fields + type->field_count;
+         field++) {
         const size_t count = field->array ? *(size_t *) (map + field->count_offset) : 1;
         uint8_t *values = map + field->offset;
         if ((field->optional && map[field->has_offset] == 0) || count == 0 ||
