@@ -404,6 +404,22 @@ static void test_services_alias__a_new_password_ends_the_link_that_confirms_a_wa
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
+static void test_services_alias__the_code_for_a_first_password_ends_with_its_session (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    assert_int_equal (log_in ("1"), STATUS_OK);
+    as_ida (METHOD_NUMBER_AUTH_REVOKE, &(struct revoke_sessions_request){.login = IDA});
+    assert_reason (redeem (2), "BAD_CODE");
+    assert_int_equal (log_in ("1"), STATUS_OK);
+    as_ida (METHOD_NUMBER_AUTH_REVOKE, &(struct revoke_sessions_request){.login = IDA});
+    w->now_ms += 3600000;
+    as_ida (METHOD_NUMBER_AUTH_FORGOT_PASSWORD, &(struct forgot_password_request){IDA});
+    struct issue_reset_request issue = {auth_user_id (IDA), AUTH_NO_SECRET};
+    assert_int_equal (call (METHOD_NUMBER_AUTH_ISSUE_RESET, &issue, BYTES_LITERAL (HASH)), STATUS_OK);
+    assert_int_equal (redeem (4), STATUS_OK);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -425,6 +441,7 @@ int main (void)
         TEST (of_two_addresses_that_sessions_confirm_in_a_wait_neither_counts),
         TEST (an_administrator_who_tidies_capitals_redirects_nothing),
         TEST (the_password_ends_a_link_to_an_administrators_address),
+        TEST (the_code_for_a_first_password_ends_with_its_session),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -223,7 +223,7 @@ bool auth_open_user (struct service_call *call, struct bytes login, uint64_t rol
 /* A new password, however it came, ends a code that would set another one. */
 static inline void auth_forget_code (struct user_record *user)
 {
-    user->has_code_hash = user->has_code_until_ms = false;
+    user->has_code_hash = user->has_code_until_ms = user->has_code_session = false;
     user->mail_reset.has_open = user->mail_reset.open = false;
     user->mail_reset.has_mailed = user->mail_reset.mailed = false;
 }

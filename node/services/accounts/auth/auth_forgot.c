@@ -124,6 +124,7 @@ void auth_issue_reset_apply (struct service_call *call)
     if (!open_request (call, &request->user, &user) || !auth_read_hash (call, call->prepared))
         return;
     user.has_code_hash = user.has_code_until_ms = user.mail_reset.has_mailed = user.mail_reset.mailed = true;
+    user.has_code_session = false;
     user.code_hash = call->prepared;
     user.code_until_ms = call->time_ms + LINK_TTL_MS;
     user.version++; /* a verdict about an earlier code no longer counts */

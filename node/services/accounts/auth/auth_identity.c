@@ -4,7 +4,7 @@
  * Invariants
  *   1. An identity joins or leaves an existing account only with its password and second factor, never by an e-mail address.
  *   2. An identity replaces the password at a login, but not the second factor.
- *   3. An identity can set an account's first password, and no later one.
+ *   3. An identity can set an account's first password while its session lasts, and no later one.
  */
 #include "node/services/accounts/auth/auth.h"
 
@@ -114,6 +114,8 @@ void auth_open_session_apply (struct service_call *call)
         user.has_code_hash = user.has_code_until_ms = true;
         user.code_hash = call->prepared;
         user.code_until_ms = call->time_ms + RESET_CODE_TTL_MS;
+        user.has_code_session = call->rules >= RULES_6;
+        user.code_session = call->request_id;
         user.version++;
         auth_store_user (call, &user);
     }

@@ -84,6 +84,12 @@ void auth_redeem_reset_prepare (struct service_call *call, struct services_prepa
     *logged_body = service_encode (call, &change_password_request_type, &logged);
 }
 
+static bool code_session_lasts (struct service_call *call, const struct user_record *user)
+{
+    const struct key key = key_pair (TABLE_SESSION, &user->user, &user->code_session);
+    return !user->has_code_session || service_exists (call, &key);
+}
+
 /* The user whose code it is; false after refusing: it was used, is too old or wrong, and nobody is told which. */
 static bool check_code (struct service_call *call, struct user_record *user)
 {
@@ -92,7 +98,7 @@ static bool check_code (struct service_call *call, struct user_record *user)
     if (!auth_normalise (call, request->login, &normalised))
         return false;
     bool known = call->prepared.len > VERDICT_BYTES && auth_load_user (call, normalised, user);
-    if (known && !user->locked && user->has_code_hash &&
+    if (known && !user->locked && user->has_code_hash && code_session_lasts (call, user) &&
         (!user->mail_reset.mailed || auth_may_reset_by_mail (call, user)) &&
         (user->code_until_ms >= call->time_ms || PLANTED (CODE_NEVER_ENDS)) && call->prepared.data[0] == 1 &&
         bytes_get_u64 (call->prepared.data + 1) == user->version)
