@@ -169,7 +169,8 @@ void portal_recount (struct service_call *call, struct recount *recount)
 {
     const struct key converted = key_table (TABLE_CLAIMS_CONVERTED);
     struct bytes last;
-    if (state_get (call->state, key_of (&converted), &last) && last.len != 0 && last.len != 1 + ID_SIZE)
+    if (state_get (call->state, key_of (&converted), &last) && last.len != 0 && last.len != 1 + ID_SIZE &&
+        last.len != 1 + ID_SIZE + 8 + ID_SIZE)
         recount_drift (recount, "the conversion of calendars has no valid position", NULL);
     recount_index_table (recount, TABLE_PROVIDER_CALENDAR);
     recount_index_table (recount, TABLE_RESOURCE_EVENTS);
