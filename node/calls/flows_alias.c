@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/calls/flows_internal.h"
+#include "node/services/accounts/auth/auth_id.h"
 #include "schemas/runtime/placement_hash.h"
 
 #define CONFLICTS_MAX 4
@@ -73,9 +74,9 @@ static void entry_written (struct flow *flow)
     flow->step = flow->alias.claimed;
 }
 
-static void put_entry (struct flow *flow)
+static struct put_alias_request entry_request (const struct flow *flow)
 {
-    struct put_alias_request request = {.user = flow->user,
+    return (struct put_alias_request){.user = flow->user,
         .kind = flow->alias.kind,
         .has_alias = true,
         .alias = digest_of (flow),
@@ -83,7 +84,13 @@ static void put_entry (struct flow *flow)
         .version = flow->alias.entry.version,
         .has_link = flow->alias.has_link,
         .link = bytes_of (flow->alias.link, sizeof flow->alias.link)};
-    if (flow->alias.is_held || flow->alias.entry.link_used)
+}
+
+static void put_entry (struct flow *flow)
+{
+    struct put_alias_request request = entry_request (flow);
+    const bool only_link_is_left = flow->alias.has_link && is_holder (flow);
+    if ((flow->alias.is_held && !only_link_is_left) || flow->alias.entry.link_used)
         flow->step = flow->alias.claimed;
     else
         flow_ask (flow, METHOD_NUMBER_AUTH_PUT_ALIAS, &request,
@@ -362,16 +369,34 @@ static void linked (struct flow *flow)
     claim_for_answer (flow, flow->alias.kind, flow->alias.kind == ALIAS_KIND_EMAIL ? link_claimed : identity_claimed);
 }
 
+static void registration_announced (struct flow *flow)
+{
+    flow->written = false; /* an entry without its account has no effect */
+    flow_pass (flow, linked);
+}
+
+static void announce_registration (struct flow *flow, struct bytes login)
+{
+    flow->user = auth_user_id (login);
+    struct put_alias_request request = entry_request (flow);
+    request.has_link = false;
+    request.has_is_first = request.is_first = true;
+    flow_ask (flow, METHOD_NUMBER_AUTH_PUT_ALIAS, &request, "STALE_VERSION", registration_announced);
+}
+
 static void link_if_free (struct flow *flow)
 {
     uint8_t buffer[LOGIN_LEN_MAX];
     struct bytes login;
-    if (flow->alias.is_held && login_normalise (flow->alias.claimant, buffer, &login) == STATUS_OK &&
-        !bytes_equal (login, bytes_text (flow->login)))
+    const bool is_login = login_normalise (flow->alias.claimant, buffer, &login) == STATUS_OK;
+    if (flow->alias.is_held && is_login && !bytes_equal (login, bytes_text (flow->login)))
         refuse_taken (flow);
     else if (flow->alias.entry.link_used && !flow->alias.is_held)
         call_refuse (flow->calls, flow->call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
             "this link was used already; ask for another one", 0);
+    else if (flow->call->method->number == METHOD_NUMBER_AUTH_REGISTER && flow->alias.has_link && is_login &&
+             !flow->alias.is_held)
+        announce_registration (flow, login);
     else if (flow->alias.kind == ALIAS_KIND_EMAIL)
         flow_pass (flow, linked);
     else

@@ -1,5 +1,5 @@
-/* Anybody can register a login that looks like somebody else's address. A call that names another person by such a text
- * is refused if that address logs in to a different account. This check comes before a lookup's own questions. */
+/* Anybody can register a login that looks like somebody else's address or id. A call that names another person by such a text
+ * is refused if it leads to a different account too. This check comes before a lookup's own questions. */
 #include "node/calls/lookups_internal.h"
 #include "node/services/accounts/auth/auth_id.h"
 #include "schemas/generated/groups.h"
@@ -73,7 +73,10 @@ void lookups_address_next (struct lookup *lookup, const struct call *call, struc
         return; /* its shard refuses it */
     for (size_t count = named_logins (call->method, request, logins); lookup->address.checked < count;) {
         struct find_user_request user = {.login = logins[lookup->address.checked++]};
-        if (!alias_looks_like_email (user.login) || login_normalise (user.login, buffer, &user.login) != STATUS_OK ||
+        lookup->address.is_id =
+            call->method->route != ROUTE_LOGIN && id_parse (user.login, &lookup->address.id) == STATUS_OK;
+        if ((!alias_looks_like_email (user.login) && !lookup->address.is_id) ||
+            login_normalise (user.login, buffer, &user.login) != STATUS_OK ||
             auth_login_among (user.login, &call->principal.id, 1) != NULL)
             continue;
         (void) alias_digest_email (user.login, lookup->address.digest);
@@ -99,6 +102,12 @@ void lookups_address_answered (
     struct get_aliases_reply owner;
     if (answer->status != STATUS_OK && answer->status != STATUS_NOT_FOUND)
         pass_refusal (calls, call, answer);
+    else if (lookup->address.is_id && answers (question, answer, METHOD_NUMBER_AUTH_FIND_USER, &user))
+        set_question (question, METHOD_NUMBER_AUTH_GET_ALIASES, id_hash (&lookup->address.id),
+            &(struct get_user_request){.user = lookup->address.id});
+    else if (lookup->address.is_id && answer->status == STATUS_OK)
+        call_refuse (calls, call, STATUS_FAILED_PRECONDITION, "AMBIGUOUS_LOGIN",
+            "this is one account's login and another's id; name the person by their own login", 0);
     else if (answers (question, answer, METHOD_NUMBER_AUTH_FIND_USER, &user))
         set_question (question, METHOD_NUMBER_AUTH_FIND_ALIAS, 0, &(struct find_alias_request){.alias = digest});
     else if (answers (question, answer, METHOD_NUMBER_AUTH_FIND_ALIAS, &entry) && entry.version != 0)
@@ -108,7 +117,7 @@ void lookups_address_answered (
              !bytes_equal (alias_digest_email (owner.login, (uint8_t[ALIAS_DIGEST_BYTES]){0}), digest))
         call_refuse (calls, call, STATUS_FAILED_PRECONDITION, "AMBIGUOUS_LOGIN",
             "this is one account's login and another's address; invite the address, or name the person by their own "
-            "login or id (operators: exact_login)",
+            "login (operators mean the login with exact_login, where the call has it)",
             0);
     else
         lookups_address_next (lookup, call, &calls->core->arena);

@@ -55,6 +55,8 @@ struct lookup {
     struct {
         size_t checked; /* of the request's logins */
         uint8_t digest[ALIAS_DIGEST_BYTES];
+        bool is_id; /* the login spells `id`, and no address */
+        struct id id;
         struct question question; /* its method is 0 once all have passed */
     } address;
     size_t len;

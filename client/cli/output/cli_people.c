@@ -134,6 +134,7 @@ void cli_fill_grid (struct grid *grid, const json_t *rows, bool narrow)
                 strcmp (name, "public_key") != 0 && strcmp (name, "next_key") != 0 && !(narrow && gives_way (name));
             if (at == grid->columns && at < GRID_COLUMNS_MAX && shown) {
                 grid->right[at] = json_is_number (value);
+                grid->whole[at] = strcmp (name, "session") == 0; /* people copy it */
                 columns[grid->columns++] = name;
             }
         }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "router/gateway/api/api.h"
+#include "router/gateway/exchange/calls.h"
 #include "router/gateway/json/base64.h"
 #include "router/gateway/json/when.h"
 #include "schemas/generated/alias.h"
@@ -20,6 +21,7 @@
 
 #define COOKIE "maitre_session"
 #define COOKIE_DAYS 30 /* as long as the cluster keeps a session that nobody uses */
+#define CHECK_TIMEOUT_MS 1000
 #define REFRESH_EARLY_MS 30000
 #define CLAIMS_BYTES_MAX 512
 
@@ -421,6 +423,26 @@ static void log_out (struct exchange *exchange)
         end_session (exchange);
 }
 
+/* The cookie decides while no node answers, so that pages load during an outage. */
+static void token_checked (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    (void) client;
+    (void) call;
+    if (reply->status == MAITRE_UNAUTHENTICATED)
+        refresh (user);
+    else
+        session_tell (user);
+}
+
+static bool check_token (struct exchange *exchange)
+{
+    struct maitre_call_options options;
+    maitre_call_options_init (&options);
+    options.token = exchange->session->access;
+    options.deadline_ms = CHECK_TIMEOUT_MS;
+    return calls_start (exchange, "auth.WhoAmI", BYTES_LITERAL ("\xa0"), &options, token_checked, exchange);
+}
+
 bool session_route (struct exchange *exchange)
 {
     if (strcmp (exchange->path, "/v1/session") != 0)
@@ -432,7 +454,7 @@ bool session_route (struct exchange *exchange)
         exchange->session = read_cookie (exchange);
         if (exchange->session != NULL && exchange->session->expires_ms <= gateway_now_ms () + REFRESH_EARLY_MS)
             refresh (exchange);
-        else
+        else if (exchange->session == NULL || !check_token (exchange))
             session_tell (exchange);
     } else if (strcmp (exchange->verb, "POST") == 0) {
         if (limits_admit_login (exchange))

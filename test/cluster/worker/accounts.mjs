@@ -86,6 +86,35 @@ test ("a link makes one account, at the same moment and after that account is go
   assert.ok ((await register (await proven (address.email))).login);
 });
 
+test ("a registration under a taken login harms neither that account nor the link", async () => {
+  const email = newAddress (), { login } = await register (await proven (email)), address = await proven (newAddress ());
+  for (const taken of [login, (await person ()).login]) {
+    assert.equal ((await post ("/v1/register", { login: taken, password, address })).reason, "LOGIN_TAKEN");
+    assert.equal ((await post ("/v1/login/email", { email: address.email, password })).reason, "BAD_CREDENTIALS");
+  }
+  assert.equal ((await post ("/v1/login/email", { email, password })).login, login);
+  assert.ok ((await register (address)).login);
+});
+
+test ("a registration that its caller gives up at any moment leaves no second account", async () => {
+  for (let timeout = 2; timeout < 400; timeout = Math.ceil (timeout * 1.25)) {
+    const address = await proven (newAddress ()), request = JSON.stringify ({ login: `u${random (6)}`, password, address });
+    const { status, stderr } = spawnSync (`${process.env.BIN}/maitre`, ["call", "auth.Register", request, "--timeout", `${timeout}`]);
+    assert.notEqual (status, 2, `${stderr}`);
+    await person (); // its password is hashed after the abandoned one
+    await register (address);
+    assert.equal ((await ask ("auth.ListUsers", { text: address.email })).users.length, 1, `after ${timeout} ms`);
+  }
+});
+
+test ("the cookie of a revoked session names nobody", async () => {
+  const { login } = await person (), { headers } = await call ("POST", "/v1/session", { body: { login, password } });
+  const named = async () => (await call ("GET", "/v1/session", { headers: { cookie: headers.get ("set-cookie").split (";")[0] } })).json.login;
+  assert.equal (await named (), login);
+  await ask ("auth.Revoke", { login });
+  await until (async () => await named () === null, "the end of the session");
+});
+
 test ("nothing that is meant for an address reaches a login that looks like it", async () => {
   const email = newAddress (), login = email.toUpperCase (), id = await provider (), writer = await person ();
   await register (await proven (email));
@@ -123,11 +152,12 @@ test ("an invitation ends with the account of its maker", async () => {
   }
 });
 
-test ("a login that spells a customer's id does not divert an export", async () => {
+test ("a login that spells a customer's id diverts no export or membership", async () => {
   const { login, session: { user } } = await person ();
   const run = (...more) => spawnSync (`${process.env.BIN}/maitre`, ["auth", "export", user, ...more], { encoding: "utf8" });
   await post ("/v1/register", { login: user, password });
   assert.equal (run ().status, 2);
+  await assert.rejects (ask ("catalog.AddMembers", { provider: await provider (), members: [{ login: user, role: "staff" }] }), /AMBIGUOUS_LOGIN/);
   assert.deepEqual (["--customer", "--exact-login"].map (flag => JSON.parse (run (flag).stdout).rows[0].account.login), [login, user]);
 });
 

@@ -76,7 +76,8 @@ void alias_put_apply (struct service_call *call)
     if (!auth_is_node (call))
         return;
     struct alias_entry before = request->has_alias ? load (call, request->alias) : (struct alias_entry){0};
-    if (before.version != request->version) {
+    const struct key owner = owner_key (&(struct alias_entry){.user = request->user, .kind = request->kind});
+    if (before.version != request->version || (request->is_first && service_exists (call, &owner))) {
         service_refuse (call, STATUS_ABORTED, "STALE_VERSION",
             "the address or identity was claimed at the same moment; try again", NULL);
         return;
@@ -91,7 +92,7 @@ void alias_put_apply (struct service_call *call)
     if (request->has_link)
         use_link (call, request->link);
     if (request->has_alias) {
-        struct key key = entry_key (request->alias), owner = owner_key (&entry);
+        struct key key = entry_key (request->alias);
         service_store (call, &key, &alias_entry_type, &entry);
         state_put (call->state, key_of (&owner), request->alias);
     }

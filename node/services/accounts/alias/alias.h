@@ -7,6 +7,7 @@
  *
  *   to resolve an alias   FindAlias, then GetAliases of the user that the entry names
  *   to claim one          store it in the user's record, resolve it, and PutAlias unless it leads to another user
+ *   to register with one  PutAlias before the claim too, so that the address leads to the account as soon as that exists
  *
  * Invariants
  *   1. An alias leads to an account only while the directory and the user's record agree. A node that dies between two
