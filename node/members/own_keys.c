@@ -206,9 +206,10 @@ static bool key_step (struct membership *membership, struct change_keyring_reque
     if (core->renewed || (row != NULL && row->has_forbidden))
         return false;
     if (changes && row != NULL && has (row->has_next, row->next, next)) {
+        const bool is_refused = row->has_key && !has (true, row->key, used); /* so its restart stops nothing */
         if (state->heard_ms == 0)
             state->heard_ms = core->now_ms;
-        else if (core->now_ms >= state->heard_ms + HEARD_MS && key_restart_is_due (membership))
+        else if (core->now_ms >= state->heard_ms + HEARD_MS && (is_refused || key_restart_is_due (membership)))
             change_over (membership);
         return false;
     }
