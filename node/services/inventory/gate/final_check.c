@@ -252,18 +252,27 @@ static bool counter_fits (const struct final_check *self, struct service_call *c
 {
     struct load_view view = exact_view (call);
     struct load loads[PAGE];
-    uint32_t grown = note->blocked;
+    uint32_t sales = 0;
     for (unsigned i = 0; i < PAGE; i++)
-        grown |= (uint32_t) (note->sold[i] > 0) << i;
+        sales |= (uint32_t) (note->sold[i] > 0) << i;
+    const uint32_t grown = sales | note->blocked;
     if (grown == 0)
         return true;
     const struct offer_head head = offer_head_of (call, &note->offer);
     const struct range buckets = span_of (note->page, grown);
     const uint32_t placed = self->adds_unassigned ? UINT32_MAX : gained_bits (self, &note->offer, note->page);
     view.without_quota = true; /* which has a note of its own */
-    inventory_load (call, &head, RESOURCE_WHOLE, buckets, &view, loads);
+    if (sales != 0)
+        inventory_load (call, &head, RESOURCE_WHOLE, buckets, &view, loads + buckets.begin % PAGE);
+    else { /* a block is held to the stock alone, which needs no survey of the units */
+        const size_t mark = call->arena->used;
+        struct counter_page page;
+        counter_page_load (call, &note->offer, note->page, &page);
+        load_stock (call, &head, &page, buckets, &view, NULL, loads);
+        call->arena->used = mark;
+    }
     for (uint64_t at = buckets.begin; at < buckets.end; at++) {
-        const struct load *load = &loads[at - buckets.begin];
+        const struct load *load = &loads[at % PAGE];
         const int32_t sold = note->sold[at % PAGE];
         if ((grown >> at % PAGE & 1) != 0 && load->stock_left < 0)
             return false;
