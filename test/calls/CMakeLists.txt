@@ -14,7 +14,7 @@ if(NOT MAITRED_TESTS)
   return()
 endif()
 add_executable(maitred_calls calls_main.c laws.c laws_account.c laws_account_story.c laws_changes.c laws_desk.c laws_hotel.c laws_items.c
-  laws_story.c joint_story.c joint_view.c things_check.c things_story.c manor_check.c manor_feed.c
+  laws_payers.c laws_story.c joint_story.c joint_view.c things_check.c things_story.c manor_check.c manor_feed.c
   manor_portals.c manor_story.c credentials_story.c privacy_laws.c
   ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
 target_link_libraries(maitred_calls PRIVATE all_calls worker)

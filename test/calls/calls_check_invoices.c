@@ -1,5 +1,6 @@
 /* Invoices add up, never change, have no gaps in their numbers, and never exceed what was sold. */
 #include "schemas/generated/invoice.h"
+#include "node/services/billing/invoice/invoice.h"
 #include "test/calls/calls.h"
 
 #define DOCUMENTS_MAX 512 /* of one booking, in a world of a few thousand calls */
@@ -136,6 +137,18 @@ static void check_booking (struct calls_shard *shard, const struct id *about, co
     }
 }
 
+static uint64_t written_off_minor (struct calls_shard *shard, const struct invoice *invoice)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < invoice_bookings_count (invoice); i++) {
+        const struct folio_account *account = calls_decode (shard->world, &folio_account_type,
+            calls_row (shard, key_pair (TABLE_FOLIO_ACCOUNT, invoice_about (invoice, i), &invoice->provider)));
+        for (size_t k = 0; account != NULL && k < account->lines_count; k++)
+            sum += account->lines[k].invoice == invoice->number ? account->lines[k].written_off_minor : 0;
+    }
+    return sum;
+}
+
 void calls_check_invoices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change)
 {
     enum table table = change->key.data[0];
@@ -155,10 +168,12 @@ void calls_check_invoices (struct calls_shard *shard, const struct calls_call *c
     check_sums (invoice);
     bool has_all = invoice->kind == INVOICE_KIND_INVOICE && call != NULL &&
                    call->method->number == METHOD_NUMBER_INVOICE_CREATE &&
-                   !((const struct invoice_create_request *) call->request)->has_lines;
+                   !((const struct invoice_create_request *) call->request)->has_lines &&
+                   !((const struct invoice_create_request *) call->request)->has_shares;
     /* These calls can make several changes, so a later one can outdate the invoice of an earlier one. */
     bool is_last = call == NULL || !calls_name_in (call->method->name, "catalog.UndoChanges pay.Reverse");
-    if (is_last && invoice->has_label && invoice->due_minor != unpaid_minor (shard, invoice))
+    if (is_last && invoice->has_label &&
+        invoice->due_minor != unpaid_minor (shard, invoice) + written_off_minor (shard, invoice))
         calls_fail ("a new invoice asks for another amount than is unpaid", &invoice->about);
     check_booking (shard, &invoice->about, has_all ? invoice : NULL);
     for (size_t i = 1; i < invoice->bookings_count; i++)

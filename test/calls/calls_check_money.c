@@ -55,7 +55,8 @@ static void check_receipts (struct calls_shard *shard, const struct id *id)
             change->key.data[0] == TABLE_RECEIPT ? calls_decode (world, &receipt_type, change->after) : NULL;
         const struct ledger_entry *entry =
             change->key.data[0] == TABLE_LEDGER ? calls_decode (world, &ledger_entry_type, change->after) : NULL;
-        if (receipt != NULL && id_equal (&receipt->payment, id) && bytes_equal (receipt->currency, payment->currency))
+        if (receipt != NULL && !receipt->debt && id_equal (&receipt->payment, id) &&
+            bytes_equal (receipt->currency, payment->currency))
             receipts += receipt->refund ? -(int64_t) receipt->amount_minor : (int64_t) receipt->amount_minor;
         if (entry != NULL && id_equal (&entry->payment, id) && bytes_equal (entry->currency, payment->currency))
             ledger += entry->amount_minor;

@@ -17,6 +17,7 @@ struct sums {
     struct sum rows[SUMS_MAX];
     size_t count;
     int64_t old_receipts; /* from before cluster version 3; each may be a minor unit off in its rounding */
+    int64_t debts;        /* paid out, less those in the folio */
     bool has_new_receipt;
 };
 
@@ -35,9 +36,13 @@ static struct sum *rate_of (struct sums *sums, uint64_t tax_rate)
     return sum_of (sums, BYTES_LITERAL (""), tax_rate);
 }
 
-static void add_receipt (struct sums *sums, const struct receipt *receipt)
+static void add_receipt (struct sums *sums, const struct receipt *receipt, bool is_copied)
 {
     int64_t sign = receipt->refund ? -1 : 1;
+    if (receipt->debt) {
+        sums->debts -= sign * (int64_t) receipt->amount_minor;
+        return;
+    }
     sums->old_receipts += !receipt->has_reference;
     sums->has_new_receipt = sums->has_new_receipt || receipt->has_reference;
     for (size_t i = 0; i < receipt->taxes_count; i++) {
@@ -50,9 +55,18 @@ static void add_receipt (struct sums *sums, const struct receipt *receipt)
     for (size_t i = 0; i < receipt->lines_count && sums->old_receipts == 0; i++) {
         struct sum *line = sum_of (sums, receipt->lines[i].name, receipt->lines[i].tax_rate);
         line->paid += sign * (int64_t) receipt->lines[i].amount_minor;
-        if (line->paid < 0)
+        if (line->paid < 0 && !is_copied)
             calls_fail ("a credit note lists something that was on no receipt", &receipt->about);
     }
+}
+
+/* With another method. Its lines may have been refunded in between. */
+static bool is_issued_again (struct calls_shard *shard, const struct receipt *mistake)
+{
+    const struct receipt *next = calls_decode (
+        shard->world, &receipt_type, calls_row (shard, receipt_key (&mistake->provider, mistake->number + 1)));
+    return next != NULL && !next->refund && id_equal (&next->payment, &mistake->payment) &&
+           next->amount_minor == mistake->amount_minor;
 }
 
 /* Reads all of the provider's receipts, so that it relies on no index. */
@@ -64,7 +78,7 @@ static void add_receipts (struct calls_shard *shard, const struct bill *bill, st
         if (receipt == NULL)
             return;
         if (id_equal (&receipt->about, &bill->about) && bytes_equal (receipt->currency, bill->currency))
-            add_receipt (sums, receipt);
+            add_receipt (sums, receipt, receipt->mistake && is_issued_again (shard, receipt));
     }
 }
 
@@ -78,6 +92,10 @@ static void add_sale (struct service_call *call, const struct bill *bill, struct
     folio_open (call, booking, &bill->provider, &folio);
     for (size_t i = 0; i < folio.count; i++)
         rate_of (sums, folio.postings[i].line.tax_rate)->sold += folio.postings[i].line.amount_minor;
+    for (size_t i = 0; i < folio.count; i++)
+        sums->debts -= folio.postings[i].debt != NULL ? folio.postings[i].line.amount_minor : 0;
+    if (sums->debts != 0)
+        calls_fail ("a booking's debts differ from what was paid out for it", &bill->about);
 }
 
 static bool is_refunding (struct service_call *call, const struct bill *bill)
@@ -97,7 +115,7 @@ static void check_bill (struct calls_shard *shard, struct service_call *call, st
     static struct sums sums;
     int64_t paid = 0;
     sums.count = 0;
-    sums.old_receipts = 0;
+    sums.old_receipts = sums.debts = 0;
     sums.has_new_receipt = false;
     add_receipts (shard, bill, &sums);
     if (!sums.has_new_receipt && !sale_changed)

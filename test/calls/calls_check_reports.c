@@ -7,6 +7,7 @@
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "test/calls/calls.h"
 
 #define FACTS_MAX 65536
@@ -96,6 +97,48 @@ static int64_t counts_as (const struct checking *checking, const struct offer *o
     return by_resource ? (int64_t) offer->use.resources_count : 1;
 }
 
+/* Of each posting in the folio. Before cluster version 5, a conversion has to guess it. */
+static const uint64_t *goodwill_of (struct checking *checking, struct folio_booking booking, struct folio *folio)
+{
+    static _Alignas(max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
+    struct calls_shard *shard = checking->shard;
+    struct arena arena;
+    arena_init (&arena, memory, sizeof memory);
+    struct service_call call = {
+        .config = &shard->config, .state = &shard->rows, .arena = &arena, .rules = services_rules (&shard->rows)};
+    uint64_t *given = service_zero (&call, FOLIO_LINES_MAX * sizeof *given);
+    const struct account_state *account = &settlement_open (&call, booking, &checking->provider->provider)->account;
+    folio_open (&call, booking, &checking->provider->provider, folio);
+    for (size_t i = 0; i < account->lines_count; i++)
+        given[account->lines[i]->position] += account->lines[i]->sold ? account_allowed (account->lines[i]) : 0;
+    return given;
+}
+
+/* Of the posting of this kind that so many others precede, or with SIZE_MAX of all. */
+static int64_t given_on (const uint64_t *given, const struct folio *folio, enum invoice_line_kind kind, size_t index)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0, seen = 0; i < folio->count; i++)
+        if (folio->postings[i].line.kind == kind && (seen++ == index || index == SIZE_MAX))
+            sum += given[i];
+    return (int64_t) sum;
+}
+
+static uint64_t given_on_line (struct checking *checking, const struct reservation *booking,
+    const struct reserve_line *lines, const struct reserve_line *line)
+{
+    struct folio folio;
+    const uint64_t *given = goodwill_of (checking, (struct folio_booking){.reservation = booking}, &folio);
+    size_t earlier = 0;
+    for (; lines < line; lines++)
+        earlier += lines->kind == RESERVE_LINE_KIND_ITEM && lines->item == line->item;
+    for (size_t i = 0; i < folio.count; i++)
+        if (folio.postings[i].line.kind == INVOICE_LINE_KIND_ITEM && folio.postings[i].sold->item == line->item &&
+            earlier-- == 0)
+            return given[i];
+    return 0;
+}
+
 /* The lines alone say which nights were sold, where the report counts the items. */
 static void note_nights (struct checking *checking, const void *record)
 {
@@ -117,6 +160,9 @@ static void note_nights (struct checking *checking, const void *record)
             item++;
         int64_t left = 0, rooms = (int64_t) line->quantity * counts_as (checking, offer);
         checking->too_large = checking->too_large || booking->total_minor > MINOR_UNITS_MAX;
+        struct amount_split given = amount_split_of (
+            given_on_line (checking, booking, lines, line), (uint64_t) line->amount_minor - line->discount_minor);
+        int64_t earned = 0; /* by the nights that count on one day */
         for (int64_t nights = (int64_t) line->count; nights > 0 && !checking->too_large; nights--) {
             uint64_t day = line->first + line->count - (uint64_t) nights;
             struct pricing_run_price run = pricing_discount_run (
@@ -125,13 +171,22 @@ static void note_nights (struct checking *checking, const void *record)
             int64_t gross = (left + (int64_t) (run.end - day) - 1) / (int64_t) (run.end - day);
             struct fact fact = {.day = day, .offer = line->offer, .currency = booking->currency};
             left -= gross;
+            earned += gross - (int64_t) amount_split_next (&given, (uint64_t) gross);
             if (absent || is_no_show (booking, item)) {
                 fact.amounts[1] = rooms;
             } else if (!is_freed (booking, item, fact.day)) {
                 fact.amounts[0] = rooms;
-                fact.amounts[2] = gross - tax_in (gross, line->tax_rate);
             }
             note (checking, fact);
+            if (absent || is_no_show (booking, item) || (nights > 1 && is_freed (booking, item, day)))
+                continue;
+            while (day > booking->items[item].first && is_freed (booking, item, day - 1))
+                day--;
+            note (checking, (struct fact){.day = day,
+                                .offer = line->offer,
+                                .currency = booking->currency,
+                                .amounts[2] = earned - tax_in (earned, line->tax_rate)});
+            earned = 0;
         }
     }
 }
@@ -170,23 +225,6 @@ static void note_parties (struct checking *checking, const void *record)
     }
 }
 
-/* Before cluster version 5, only the receipts' balance says so. */
-static int64_t refunded_tips (struct checking *checking, const struct order *order)
-{
-    struct calls_shard *shard = checking->shard;
-    const struct bill bill = {order->order, BILL_KIND_ORDER, .provider = order->provider, .currency = order->currency};
-    const struct receipt_balance *balance =
-        calls_decode (shard->world, &receipt_balance_type, calls_row (shard, receipt_balance_key (&bill)));
-    const struct folio_account *account = calls_decode (shard->world, &folio_account_type,
-        calls_row (shard, key_pair (TABLE_FOLIO_ACCOUNT, &order->order, &order->provider)));
-    uint64_t sum = 0;
-    for (size_t i = 0; balance != NULL && i < balance->lines_count; i++)
-        sum += bytes_equal (balance->lines[i].name, BYTES_LITERAL ("Tip")) ? balance->lines[i].waived_minor : 0;
-    for (size_t i = 0; account != NULL && i < account->lines_count; i++)
-        sum += account->lines[i].shown.kind == INVOICE_LINE_KIND_EXTRA ? account_allowed (&account->lines[i]) : 0;
-    return (int64_t) sum;
-}
-
 static void note_order (struct checking *checking, const void *record)
 {
     const struct order *order = record;
@@ -199,6 +237,8 @@ static void note_order (struct checking *checking, const void *record)
     checking->too_large = checking->too_large || order->total_minor > MINOR_UNITS_MAX;
     uint64_t day = order->has_day ? order->day : local_day (checking, order->created_ms / 1000);
     struct fact sold[ORDER_LINES_COUNT_MAX];
+    struct folio folio;
+    const uint64_t *given = goodwill_of (checking, (struct folio_booking){.order = order}, &folio);
     size_t count = 0;
     for (size_t i = 0; i < order->lines_count && !checking->too_large; i++) {
         const struct order_line *line = &order->lines[i];
@@ -208,7 +248,9 @@ static void note_order (struct checking *checking, const void *record)
                                              : dish->tax_rate;
         uint64_t left = line->quantity - line->refunded;
         uint64_t discount = (line->discount_minor * left + line->quantity - 1) / line->quantity;
-        int64_t amount = (int64_t) (line->unit_price_minor * left - discount), before = 0;
+        int64_t amount = (int64_t) (line->unit_price_minor * left - discount) -
+                         given_on (given, &folio, INVOICE_LINE_KIND_ITEM, count),
+                before = 0;
         bool first = true;
         checking->roundings += line->refunded > 0 && order->delivery_minor > 0;
         if (left == 0)
@@ -225,10 +267,12 @@ static void note_order (struct checking *checking, const void *record)
         sold[count++].tax_rate = rate;
     }
     if (!checking->by_offer && !checking->too_large && order->delivery_minor + order->tip_minor > 0)
-        note (checking, (struct fact){.day = day,
-                            .currency = order->currency,
-                            .amounts = {[4] = (int64_t) order->delivery_minor,
-                                [5] = (int64_t) order->tip_minor - refunded_tips (checking, order)}});
+        note (checking,
+            (struct fact){.day = day,
+                .currency = order->currency,
+                .amounts = {[4] = (int64_t) order->delivery_minor -
+                                  given_on (given, &folio, INVOICE_LINE_KIND_DELIVERY, SIZE_MAX),
+                    [5] = (int64_t) order->tip_minor - given_on (given, &folio, INVOICE_LINE_KIND_EXTRA, SIZE_MAX)}});
 }
 
 static void note_receipt (struct checking *checking, const void *record)
@@ -242,7 +286,7 @@ static void note_receipt (struct checking *checking, const void *record)
         .way = receipt->way,
         .tender = receipt->tender != PAY_TENDER_CASH ? receipt->tender : 0,
         .currency = receipt->currency};
-    size_t measure = receipt->refund && !receipt->correction && !receipt->mistake;
+    size_t measure = receipt->refund && !receipt->correction && !receipt->mistake && !receipt->moved;
     int64_t sign = receipt->refund && measure == 0 ? -1 : 1;
     rest.amounts[measure] = sign * (int64_t) receipt->amount_minor;
     for (size_t i = 0; i < receipt->taxes_count; i++) {

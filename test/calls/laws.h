@@ -24,9 +24,12 @@
  *   L15  Renaming and reordering change no amount, and adding reverses no invoice.
  *   L16  Once all is invoiced and paid, invoices, receipts and the folio agree for each VAT rate.
  *   L17  An upgrade changes no amount and issues no document.
- *   L18  Taking back a payment restores the bill, and the till for each tender.
+ *   L18  Taking back a payment with its refunds restores the bill, and the till for each tender.
  *   L19  A tip changes neither what is due nor the credit.
- *   L20  Waiving a fee leaves the posted charges as they are. */
+ *   L20  Waiving a fee leaves the posted charges as they are.
+ *   L21  Issuing, reversing or renaming an invoice changes no payment's payer without a question or a warning.
+ *   L22  A payer never has both credit and an amount due across one invoice's bookings.
+ *   L23  The till, the takings and the accounting lines agree for each tender. So do sales and the accounting lines. */
 #ifndef MAITRED_TEST_CALLS_LAWS_H
 #define MAITRED_TEST_CALLS_LAWS_H
 
@@ -57,6 +60,9 @@ enum law {
     LAW_18,
     LAW_19,
     LAW_20,
+    LAW_21,
+    LAW_22,
+    LAW_23,
     LAW_END
 };
 
@@ -175,6 +181,16 @@ uint64_t laws_account_invoice (struct laws_account *story, const char *buyer, ui
 void laws_account_pay_invoice (struct laws_account *story, uint64_t number, uint64_t amount_minor);
 /* Returns how much the desk had to hand back. */
 int64_t laws_account_hand_back (struct laws_account *story);
+
+/* ---- laws_payers.c */
+
+bool laws_payers_have_ids (const struct laws_account *story);
+/* One transfer, correction, write-off, shared line, or payment for one line. */
+void laws_payers_act (struct laws_account *story);
+void laws_payers_try_invoice (struct laws_account *story);
+void laws_payers_try_pool (struct laws_account *story);
+void laws_payers_try_sales (struct laws_account *story);
+void laws_payers_try_reports (struct laws_account *story);
 
 /* ---- laws_account.c */
 

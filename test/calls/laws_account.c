@@ -43,9 +43,24 @@ static void expect_same (enum law law, struct laws_account *story, const struct 
     laws_expect_equal (law, "what is unpaid of the invoices", now.unpaid, was->unpaid);
 }
 
+/* Makes the bad debts due again. */
+static void recover (struct laws_account *story)
+{
+    const struct pay_bill_reply *bill = laws_account_bill (story);
+    for (size_t i = 0; i < bill->payers_count; i++)
+        if (bill->payers[i].written_off_minor > 0)
+            (void) laws_account_call (story, METHOD_NUMBER_PAY_WRITE_OFF,
+                &(struct pay_write_off_request){.about = story->id,
+                    .has_payer_id = true,
+                    .payer_id = bill->payers[i].payer_id,
+                    .has_undo = true,
+                    .undo = true});
+}
+
 /* Invoices the rest, pays every invoice, and hands all credit back. */
 static void settle (struct laws_account *story)
 {
+
     (void) laws_account_invoice (story, NULL, 0);
     const struct invoice_list_reply *list = laws_account_invoices (story);
     for (size_t i = 0; i < list->invoices_count; i++)
@@ -179,7 +194,7 @@ static void try_documents (struct laws_account *story)
     const struct pay_receipts_reply *paid = receipts_of (story);
     for (size_t k = 0; k < paid->receipts_count; k++) {
         const struct receipt *receipt = &paid->receipts[k];
-        for (size_t i = 0; i < receipt->taxes_count; i++)
+        for (size_t i = 0; i < receipt->taxes_count && !receipt->debt; i++)
             laws_sums_add (&against_receipts, receipt->taxes[i].tax_rate,
                 (receipt->refund ? 1 : -1) * (int64_t) receipt->taxes[i].amount_minor);
     }
@@ -245,7 +260,9 @@ static void try_mistake (struct laws_account *story)
             &(struct pay_refund_request){
                 .payment = pay.payment, .has_amount_minor = true, .amount_minor = WINE_MINOR + 1});
     (void) laws_account_hand_back (story);
-    (void) laws_account_call (story, METHOD_NUMBER_PAY_REVERSE, &(struct pay_cancel_request){pay.payment});
+    (void) laws_account_call (story, METHOD_NUMBER_PAY_REVERSE,
+        &(struct pay_cancel_request){
+            pay.payment, .has_with_refunds = laws_payers_have_ids (story), .with_refunds = true});
     expect_same_bill (LAW_18, &laws_account_bill (story)->bill, &was);
     laws_expect_equal (LAW_18, "the cash in the till", in_till (story, PAY_TENDER_CASH), cash);
     laws_expect_equal (LAW_18, "the money in the till", in_till (story, 0), all);
@@ -295,10 +312,12 @@ static void try_waiving (struct laws_account *story)
 void laws_account_check (const struct laws_account *story)
 {
     static void (*const experiments[]) (struct laws_account *) = {try_other_payer, try_refund_and_void, try_reinstating,
-        try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance, try_waiving};
+        try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance, try_waiving,
+        laws_payers_try_invoice, laws_payers_try_pool, laws_payers_try_reports, laws_payers_try_sales};
     struct laws_account copy = *story;
     laws_expect_equal (LAW_11, "the money in the till", in_till (&copy, 0), story->till_minor);
     struct calls_savepoint saved = calls_save (story->world);
+    recover (&copy);
     experiments[calls_below (story->world, CALLS_COUNT (experiments))](&copy);
     calls_roll_back (story->world, saved);
 }

@@ -184,7 +184,8 @@ static void pay (struct laws_account *story)
     const struct pay_reply *reply = laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &request);
     if (reply == NULL || request.way != PAY_WAY_DESK)
         return;
-    uint64_t due = bill.due_minor - (request.guest_only ? bill.separate_due_minor : 0);
+    uint64_t due = bill.due_minor + (request.has_amount_minor ? bill.written_off_minor : 0) -
+                   (request.guest_only ? bill.separate_due_minor : 0);
     bool gives_change = request.tender == PAY_TENDER_CASH && !request.advance && due > 0 &&
                         reply->amount_minor > due + request.tip_minor;
     story->till_minor += (int64_t) (gives_change ? due + request.tip_minor : reply->amount_minor);
@@ -216,6 +217,13 @@ static void hand_back (struct laws_account *story)
     (void) laws_account_hand_back (story);
 }
 
+/* What a reversal has taken beyond the payment's rest: money that had moved, and refunds that stand. */
+static uint64_t left_with_it (struct laws_account *story, const struct payment *was)
+{
+    const struct payment *now = calls_load (story->world, TABLE_PAYMENT, &was->payment);
+    return was->moved_minor - now->moved_minor + now->debt_minor;
+}
+
 static void refund (struct laws_account *story)
 {
     const struct pay_bill_reply *bill = laws_account_bill (story);
@@ -236,8 +244,9 @@ static void refund (struct laws_account *story)
     if (choice > 0)
         (void) laws_account_call (story, METHOD_NUMBER_PAY_REFUND, &request);
     else if (laws_account_call (story, METHOD_NUMBER_PAY_REVERSE, &(struct pay_cancel_request){payment->payment}) !=
-             NULL)
-        story->till_minor -= (int64_t) left;
+                 NULL &&
+             !payment->has_moved_from)
+        story->till_minor -= (int64_t) (left + left_with_it (story, payment));
 }
 
 /* Of the last few actions. A payment that was reversed is entered again. */
@@ -321,7 +330,8 @@ void laws_account_begin (void)
 void laws_account_step (struct calls_world *world)
 {
     static void (*const actions[]) (struct laws_account *) = {pay, pay, invoice, invoice, refund, refund, change,
-        change, change, charge, attend, attend, credit, hand_back, undo};
+        change, change, charge, attend, attend, credit, hand_back, undo, laws_payers_act, laws_payers_act,
+        laws_payers_act};
     static const struct calls_known *latest[CALLS_COUNT (world->latest)];
     struct laws_account *story = &the_story;
     const size_t known = world->known_count;

@@ -28,6 +28,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "the desk: today, bookings, check-in and money" { browse desk; }
 
 @test "the desk: guests, groups, history and city tax" { browse desk_guests; }
+@test "the desk: payers, transfers and bad debts" { browse desk_payers; }
 @test "the desk: invoices and the export for the accountant" { browse desk_invoices; }
 
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }

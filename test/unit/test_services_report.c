@@ -139,7 +139,8 @@ static void test_report__leaves_out_no_shows_and_nights_after_a_check_out (void 
     struct report_occupancy_row total = occupancy (today, today + 2, false).totals[0];
     assert_int_equal (total.sold, 1);
     assert_int_equal (total.no_shows, 2);
-    assert_int_equal (total.revenue_minor, 10000);
+    assert_int_equal (total.revenue_minor, 30000); /* all three are owed, as in the accounting lines */
+    assert_int_equal (occupancy (today + 1, today + 1, false).totals[0].revenue_minor, 20000);
     assert_int_equal (attend (UNDO, &desk, &early), STATUS_OK);
     assert_int_equal (occupancy (today, today + 2, false).totals[0].sold, 3);
 }

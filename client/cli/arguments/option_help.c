@@ -57,7 +57,8 @@ static const char *id_value (const struct codec_field *field)
         {"id", name}, {"key", name}, {"hand_over_to", name}, {"maker", name}, {"calendar", name}, {"owner", name},
         {"member", "the name of an API key, or an id"}, {"customer", "a login, a guest's name or an id"},
         {"user", "a login or an id"}, {"order", "a guest's name or an id"}, {"payment", "a guest's name or an id"},
-        {"reservation", booking}, {"about", booking}, {"also", booking}, {"replaces", booking}, {"series", booking}};
+        {"reservation", booking}, {"about", booking}, {"also", booking}, {"target", booking}, {"replaces", booking},
+        {"series", booking}};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++)
         if (strcmp (field->name, values[i][0]) == 0)
             return values[i][1];

@@ -24,6 +24,7 @@
 #include "client/cli/requests/joint.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
+#include "client/cli/requests/payer_question.h"
 #include "client/cli/requests/zone_question.h"
 #include "client/cli/schedules/schedules.h"
 #include "client/cli/tasks/show_revocation.h"
@@ -138,6 +139,8 @@ static int complete_request (
 static int call_verb (struct directory *directory, const struct method *method, json_t *request,
     const struct seed *seed, struct cli_answer *answer)
 {
+    if (payer_question_applies (directory->cli, method, request))
+        return payer_question_call (directory, method, request, seed, answer);
     if (zone_question_applies (directory->cli, method, request))
         return zone_question_call (directory, method, request, seed, answer);
     if (method->reply == &series_reply_type && json_object_get (request, "skip") != NULL)

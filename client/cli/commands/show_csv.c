@@ -172,7 +172,7 @@ static void add_rest (struct grid *grid, struct directory *directory, const stru
     add_ref (grid, &row->reservation);
 }
 
-/* False if the bill could not be read. Only a booking that has ended, at least in part, can owe another amount than its price. */
+/* False if the bill could not be read. */
 static bool add_correction (
     struct grid *grid, struct directory *directory, const struct reservation *row, uint64_t listed_minor)
 {
@@ -180,14 +180,14 @@ static bool add_correction (
     const struct bill *bills;
     int64_t difference = -(int64_t) listed_minor;
     size_t count = 0;
-    if (row->stage != RESERVE_STAGE_NO_SHOW && row->state != RESERVE_STATE_CANCELLED && !row->has_stages &&
-        !row->has_unowed_tax_minor)
+    if (row->state != RESERVE_STATE_CONFIRMED && row->state != RESERVE_STATE_CANCELLED)
         return true;
     if (!payment_bills (directory, &row->reservation, replies, &count))
         return false;
     while (count-- > 0) {
         for (size_t i = payment_bills_in (replies[count], &bills); i-- > 0;)
-            difference += (int64_t) (bills[i].open ? bills[i].price_minor : bills[i].owed_minor);
+            difference +=
+                (int64_t) (bills[i].open ? bills[i].price_minor : bills[i].owed_minor) - (int64_t) bills[i].given_minor;
         free (replies[count]);
     }
     if (difference != 0)

@@ -109,9 +109,11 @@ bool payment_each (struct directory *directory, const json_t *request, int *exit
         !payment_bills (directory, &about, replies, &count))
         return false;
     bool several = replies[0]->has_bills || replies[0]->has_parts;
-    const char *single = directory->cli->has_request_id           ? "--request-id"
-                         : json_object_get (request, "tip_minor") ? "--tip"
-                                                                  : NULL;
+    const char *single = directory->cli->has_request_id            ? "--request-id"
+                         : json_object_get (request, "tip_minor")  ? "--tip"
+                         : json_object_get (request, "payer_id")   ? "--payer-id"
+                         : json_object_get (request, "bill_lines") ? "--bill-lines"
+                                                                   : NULL;
     if (several && single != NULL)
         *exit_code = cli_complain (
             CLI_USAGE, "this booking is paid to several providers: %s goes with one of them, --provider NAME", single);

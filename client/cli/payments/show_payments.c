@@ -100,13 +100,20 @@ static void print_payment (struct directory *directory, const struct payment *pa
     printf ("%s: %s %s", state_of (payment),
         money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
             payment->currency, money),
-        method_of (payment->way, payment->tender));
+        payment->on_bill          ? "on the bill of "
+        : payment->has_moved_from ? "moved from "
+                                  : method_of (payment->way, payment->tender));
+    if (payment->has_moved_from)
+        fputs (booking_reference (&payment->moved_from, digits), stdout);
+    if (payment->moved_minor > 0)
+        printf (", %s of it moved", money_of (payment->moved_minor, payment->currency, money));
     if (payment->tip_minor > 0)
         printf (", with a tip of %s", money_of (payment->tip_minor, payment->currency, money));
     if (payment->has_reversed_ms)
         fputs (", entered by mistake", stdout);
-    else if (payment->refunded_minor > 0)
-        printf (", %s of it refunded", money_of (payment->refunded_minor, payment->currency, money));
+    else if (payment->refunded_minor > payment->moved_minor)
+        printf (
+            ", %s of it refunded", money_of (payment->refunded_minor - payment->moved_minor, payment->currency, money));
     putchar ('\n');
     if (payment->has_action_url)
         print_text ("  the customer must continue at ", payment->action_url, "\n");
@@ -237,6 +244,8 @@ static void print_bill (const struct bill *bill)
     printf (", paid %s", money_of (bill->paid_minor, bill->currency, money));
     if (bill->given_minor > 0)
         printf (", goodwill %s", money_of (bill->given_minor, bill->currency, money));
+    if (bill->written_off_minor > 0)
+        printf (", written off %s", money_of (bill->written_off_minor, bill->currency, money));
     if (bill->authorized_minor > 0)
         printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
     if (bill->credit_minor > 0)
@@ -291,6 +300,14 @@ static void print_lines (const struct pay_bill_reply *reply)
         show_money (&grid, line->due_minor, reply->bill.currency);
     }
     show_table (&grid, NULL, "lines");
+    for (size_t i = 0; i < reply->payers_count && reply->payers_count > 1; i++) {
+        const struct bill_payer *payer = &reply->payers[i];
+        char due[MONEY_TEXT_SIZE], credit[MONEY_TEXT_SIZE];
+        printf ("payer %llu", (unsigned long long) payer->payer_id);
+        print_text (", ", payer->has_name ? payer->name : BYTES_LITERAL ("guest"), ": ");
+        printf ("due %s, credit %s\n", money_of (payer->due_minor, reply->bill.currency, due),
+            money_of (payer->credit_minor, reply->bill.currency, credit));
+    }
 }
 
 static bool show_bill (struct directory *directory, const json_t *reply)
@@ -357,6 +374,8 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     }
     if (receipt->correction)
         grid_add (&grid, receipt->refund ? "correction: moved to the next receipt" : "correction: paid earlier");
+    else if (receipt->moved)
+        grid_add (&grid, receipt->refund ? "moved to another booking" : "moved from another booking");
     else if (receipt->mistake)
         grid_add (&grid, "entered by mistake; no money moved");
     else
@@ -432,11 +451,28 @@ static void show_card_account (const json_t *reply)
         puts ("new card payments go to the operator, who holds the money for the provider");
 }
 
+static bool show_amount (const struct method *method, const json_t *reply)
+{
+    struct pay_amount_reply *done = show_struct (&pay_amount_reply_type, reply);
+    char amount[MONEY_TEXT_SIZE], due[MONEY_TEXT_SIZE];
+    if (done == NULL)
+        return false;
+    printf (method->number == METHOD_NUMBER_PAY_TRANSFER ? "%s moved; the other booking has %s due\n"
+                                                         : "%s posted; %s is due\n",
+        money_of (done->amount_minor, done->currency, amount), money_of (done->due_minor, done->currency, due));
+    free (done);
+    return true;
+}
+
 bool show_payments (struct directory *directory, const struct method *method, const json_t *reply)
 {
     struct payment *payment;
     switch (method->number) {
+    case METHOD_NUMBER_PAY_TRANSFER:
+    case METHOD_NUMBER_PAY_WRITE_OFF:
+        return show_amount (method, reply);
     case METHOD_NUMBER_PAY_CREATE:
+    case METHOD_NUMBER_PAY_CORRECT:
     case METHOD_NUMBER_PAY_CANCEL:
     case METHOD_NUMBER_PAY_REFUND:
     case METHOD_NUMBER_PAY_REVERSE:

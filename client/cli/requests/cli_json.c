@@ -178,3 +178,16 @@ int cli_call_json (struct directory *directory, const struct method *method, jso
     json_decref (pages);
     return code;
 }
+
+int cli_call_json_anew (struct directory *directory, const struct method *method, json_t *request,
+    const char *const *expected, struct cli_answer *answer)
+{
+    const struct cli *given = directory->cli;
+    struct cli cli = *given;
+    cli.has_request_id = false;
+    struct seed seed = cli_seed (&cli, directory->client);
+    directory->cli = &cli;
+    int code = cli_call_json_expecting (directory, method, request, &seed, expected, answer);
+    directory->cli = given;
+    return code;
+}

@@ -33,4 +33,8 @@ int cli_call_json (struct directory *directory, const struct method *method, jso
 int cli_call_json_expecting (struct directory *directory, const struct method *method, json_t *request,
     const struct seed *seed, const char *const *expected, struct cli_answer *answer);
 
+/* A refusal is recorded under its request id, so the changed request needs another one. */
+int cli_call_json_anew (struct directory *directory, const struct method *method, json_t *request,
+    const char *const *expected, struct cli_answer *answer);
+
 #endif

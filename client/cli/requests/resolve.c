@@ -143,7 +143,7 @@ static int find_named (struct directory *directory, const char *field, const cha
         return find_series (directory, name, found);
     if (strcmp (field, "reservation") == 0 || strcmp (field, "replaces") == 0 || strcmp (field, "order") == 0)
         return booking_find (directory, field[0] == 'o' ? BOOKING_ORDER : BOOKING_RESERVATION, name, found);
-    if (strcmp (field, "about") == 0 || strcmp (field, "also") == 0)
+    if (strcmp (field, "about") == 0 || strcmp (field, "also") == 0 || strcmp (field, "target") == 0)
         return booking_find (directory, BOOKING_ANY, name, found);
     if (strcmp (field, "payment") == 0)
         return payment_find (directory, name, found);

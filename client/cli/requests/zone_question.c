@@ -58,20 +58,6 @@ static const char *ask_person (const char *finding, bool can_move)
     }
 }
 
-/* A refusal is recorded under its request id, so the changed request needs another one. */
-static int call_anew (struct directory *directory, const struct method *method, json_t *request,
-    const char *const *expected, struct cli_answer *answer)
-{
-    const struct cli *given = directory->cli;
-    struct cli cli = *given;
-    cli.has_request_id = false;
-    struct seed seed = cli_seed (&cli, directory->client);
-    directory->cli = &cli;
-    int code = cli_call_json_expecting (directory, method, request, &seed, expected, answer);
-    directory->cli = given;
-    return code;
-}
-
 /* Whether the request names the zone that the provider has. */
 static bool keeps_zone (struct directory *directory, const json_t *request)
 {
@@ -97,16 +83,17 @@ int zone_question_call (struct directory *directory, const struct method *method
     const struct maitre_error *error = maitre_error (directory->client);
     bool is_checked = strcmp (error->reason, SHIFTS) == 0;
     if (!is_checked && keeps_zone (directory, request))
-        return call_anew (directory, method, request, NULL, answer);
+        return cli_call_json_anew (directory, method, request, NULL, answer);
     const char *keep = is_checked ? ask_person (error->message, strcmp (error->refusal.field, "zone") != 0)
                                   : ask_person ("coming bookings may show another local time in a new zone", true);
     if (keep == NULL)
         return cli_complain (CLI_FAILED, "nothing was changed");
     /* Before cluster version 4 there is no bookings_keep, and bookings always keep their instant. */
     json_object_set_new (request, "bookings_keep", json_string (keep));
-    code = call_anew (directory, method, request, (const char *[]){keep[0] == 'i' ? TOO_EARLY : NULL, NULL}, answer);
+    code = cli_call_json_anew (
+        directory, method, request, (const char *[]){keep[0] == 'i' ? TOO_EARLY : NULL, NULL}, answer);
     if (code != CLI_CALL_EXPECTED)
         return code;
     json_object_del (request, "bookings_keep");
-    return call_anew (directory, method, request, NULL, answer);
+    return cli_call_json_anew (directory, method, request, NULL, answer);
 }

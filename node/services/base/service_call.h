@@ -48,6 +48,14 @@ struct freed_offers {
         [16]; /* that somebody else has changed; the portals of further ones notice at their next fetch */
 };
 
+/* The accounts whose credit may have to move to other bookings at the end of the entry. Further ones wait for their next change. */
+struct linked_accounts {
+    size_t count;
+    struct {
+        struct id about, provider;
+    } list[128];
+};
+
 struct service_call {
     const struct services_config *config;
     struct state *state;
@@ -71,6 +79,7 @@ struct service_call {
     const struct reserve_line *charge; /* that the call has voided within a sum of charges; or NULL */
     struct offer_head *recent_head;    /* the last one loaded, shared by copies of the call; NULL: none is kept */
     struct freed_offers *freed;        /* shared by copies of the call; NULL in a read */
+    struct linked_accounts *linked;    /* shared by copies of the call; NULL in a read */
     struct usage *usage;               /* the last one summed, in a read that asks many times; otherwise NULL */
     const struct id *series;           /* that the call makes or changes; or NULL */
     const struct id *follower;         /* a booking that changes together with an earlier one of its series; or NULL */
@@ -82,6 +91,7 @@ struct service_call {
     bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
     bool ignores_blocks;   /* of the portals' claims, only guests and their times count */
+    bool holds_credit;     /* it moves credit next, so none goes back to a card or wallet yet */
     bool takes_tip;        /* it adds a tip to a bill, and then the payment for it */
     struct settlement_undo *undo; /* the change that it takes back, or NULL */
     bool has_room;                /* something that people wait for: counter_freed */

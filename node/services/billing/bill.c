@@ -45,7 +45,8 @@ struct bill *bill_of (const struct bills *bills, const struct id *provider)
 void bill_count (struct service_call *call, struct bill *bill)
 {
     size_t mark = call->arena->used;
-    uint64_t settled = bill->given_minor, ready = 0; /* ready: what would pay if more were owed */
+    uint64_t settled = bill->given_minor + bill->written_off_minor,
+             ready = 0; /* ready: what would pay if more were owed */
     struct payment *payments;
     bill->payments = payments_to (call, bill, &payments);
     bill->paid_minor = bill->authorized_minor = bill->refunding_minor = bill->credit_minor = 0;
@@ -81,7 +82,7 @@ uint64_t bill_due (struct service_call *call, const struct id *about, const stru
     struct bills bills;
     struct bill *bill = bills_load (call, about, &bills) ? bill_of (&bills, provider) : NULL;
     if (bill != NULL && !bytes_equal (bill->currency, currency))
-        bill->given_minor = bill->owed_minor = 0;
+        bill->given_minor = bill->written_off_minor = bill->owed_minor = 0;
     if (bill != NULL) {
         bill->currency = currency;
         bill->price_minor = price_minor;

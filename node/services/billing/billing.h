@@ -71,6 +71,11 @@ uint64_t payment_held (const struct payment *payment);
 uint64_t payment_kept (const struct payment *payment);
 /* Its pending refund at the desk, if that may still shrink. */
 uint64_t payment_credit (const struct payment *payment);
+/* Whether the step only moves money between two bookings. */
+static inline bool payment_only_moves (const struct payment *payment, const struct pay_step *step)
+{
+    return step->has_moved_to || (payment->has_moved_from && step->kind <= PAY_STEP_KIND_CAPTURE);
+}
 /* True when the person made the payment, or it was made for their booking. */
 bool payment_is_of_person (const struct payment *payment, const struct id *person);
 

@@ -75,6 +75,12 @@ static void post (struct folio_entry *entry, const struct folio_posting *posting
         .reversal = reversal,
         .has_number = number > 0,
         .number = number};
+    if (posting->debt == NULL)
+        return;
+    struct folio_line *debt = &entry->lines[entry->lines_count - 1];
+    debt->has_moved = debt->moved = !posting->debt->has_tender;
+    debt->has_tender = posting->debt->has_tender;
+    debt->tender = posting->debt->tender;
 }
 
 static void post_money (struct folio_entry *entry, struct folio_line line)
@@ -371,7 +377,7 @@ void journal_change (struct service_call *call, struct folio_booking before, str
             reverse_charge (call, &entry, &was, call->charge);
         else
             post_difference (&entry, &was, &now);
-        if (after.order != NULL && entry.lines_count > 0)
+        if (after.order != NULL && entry.lines_count > 0 && !entry.lines->moved && !entry.lines->has_tender)
             entry.day = business_day (call, &entry.provider);
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)
             append (call, before, &entry);
@@ -459,7 +465,7 @@ static void recount_booking (struct service_call *call, struct recount *recount,
     (void) bills_load (call, id, &bills);
     for (size_t i = 0; i < bills.bills_count; i++) {
         bill_count (call, &bills.bills[i]);
-        money += bills.bills[i].paid_minor;
+        money += bills.bills[i].paid_minor + bills.bills[i].written_off_minor;
         sum += amount_min (bills.bills[i].given_minor, bills.bills[i].owed_minor);
     }
     if (sum != 0 || (has_one_currency && money != 0))

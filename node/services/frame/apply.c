@@ -16,6 +16,7 @@
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/frame/admit.h"
 #include "node/services/inventory/gate/final_check.h"
+#include "node/services/billing/pay_calls/pay_move.h"
 #include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/stock/offer.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -97,6 +98,7 @@ static void as_node (struct service_call *call, service_apply *work)
     call->has_room = node.has_room;
     call->damaged = node.damaged;
     call->reply->news = call->reply->news || reply.news;
+    call->reply->pays = call->reply->pays || reply.pays;
 }
 
 static enum status apply_housekeeping (struct service_call *call, const struct log_entry *entry)
@@ -182,6 +184,8 @@ enum status services_apply (const struct services_config *config, struct state *
     maitre_assert (meta.log_time_ms >= entry.time_ms);
     struct offer_head recent_head = {0};
     struct freed_offers freed = {0};
+    struct linked_accounts linked;
+    linked.count = 0;
     struct deleted_view view;
     struct final_check check;
     final_check_init (&check, state, arena);
@@ -197,6 +201,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .rules = meta.rules,
         .recent_head = &recent_head,
         .freed = &freed,
+        .linked = &linked,
     };
     txn_recovery_begin (&call);
     uint64_t events_before = meta.events_last;
@@ -207,6 +212,8 @@ enum status services_apply (const struct services_config *config, struct state *
         inbox_backfill (&call); /* a new shard needs no entry for it */
     if (status == STATUS_OK)
         settle_inventory (&call, &check, entry.kind == LOG_KIND_EXPIRE);
+    if (status == STATUS_OK && linked.count > 0)
+        as_node (&call, pay_move_linked);
     final_check_close (&check);
     if (status == STATUS_OK)
         business_note_events (&call, events_before);

@@ -23,6 +23,7 @@
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/catalog/short_name/short_name.h"
+#include "node/services/billing/till/till.h"
 #include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/table_calls/table_calls.h"
 #include "node/services/inventory/units/units.h"
@@ -41,8 +42,8 @@
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, signup_recount, alias_recount, contact_retention_recount,
     reserve_recount, units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount,
-    order_recount, money_recount, account_recount, invoice_recount, receipt_recount, message_recount, events_recount,
-    places_recount, work_recount, menu_recount, address_recount, inbox_recount};
+    order_recount, money_recount, account_recount, invoice_recount, receipt_recount, till_recount, message_recount,
+    events_recount, places_recount, work_recount, menu_recount, address_recount, inbox_recount};
 
 bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

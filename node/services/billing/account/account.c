@@ -24,6 +24,7 @@ struct account_line account_line_of (const struct folio *folio, size_t position)
         .print = posting->print,
         .position = position,
         .discount_minor = posting->discount_minor,
+        .payer = posting->debt != NULL ? posting->debt->payer : ACCOUNT_GUEST,
         .sold = true};
 }
 
@@ -32,7 +33,7 @@ struct account_line *account_add_line (struct account_state *account, const stru
     struct account_line *line = account_alloc (account, sizeof *line);
     maitre_assert (account->lines_count < (size_t) ACCOUNT_LINES_MAX);
     *line = *like;
-    line->carried_minor = 0;
+    line->carried_minor = line->written_off_minor = 0;
     line->paid_count = line->allowed_count = account->funds_count;
     line->paid = account_alloc (account, 2 * account->funds_count * sizeof *line->paid);
     line->allowed = line->paid + account->funds_count;
@@ -95,6 +96,7 @@ struct account_line *account_surplus_line (struct account_state *account, size_t
 void account_merge (struct account_line *to, struct account_line *from)
 {
     to->shown.amount_minor += from->shown.amount_minor;
+    (void) amount_move (&from->written_off_minor, &to->written_off_minor, UINT64_MAX);
     to->fee_minor = amount_min (to->fee_minor + from->fee_minor, MINOR_UNITS_MAX);
     to->shown.quantity += account_same_source (to, from) ? from->shown.quantity : 0;
     for (size_t f = 0; f < to->paid_count; f++) {
@@ -184,9 +186,14 @@ uint64_t account_allowed (const struct account_line *line)
     return total (line->allowed, line->allowed_count) + line->carried_minor;
 }
 
+uint64_t account_written_off (const struct account_line *line)
+{
+    return line->written_off_minor;
+}
+
 uint64_t account_due (const struct account_line *line)
 {
-    return amount_less (account_price (line), account_paid (line) + account_allowed (line));
+    return amount_less (account_price (line), account_paid (line) + account_allowed (line) + line->written_off_minor);
 }
 
 bool account_has (struct account_scope scope, const struct account_line *line)

@@ -9,7 +9,7 @@
  *
  * Invariants, after account_settle
  *   1. The sold lines add up to the folio's postings, and their ids are unique.
- *   2. A sold line's allocations and allowances never exceed its price.
+ *   2. A sold line's allocations, allowances and write-off never exceed its price.
  *   3. A payment's allocations and credit add up to what it holds. All credit is refunded, and nothing else is.
  *   4. No payer has both an amount due and credit that is not promised, except for a tip whose payment is under way.
  *   5. Money changes its payer only through account_invoice, or when a new payment exceeds what its payer owes.
@@ -34,7 +34,9 @@ struct account_fund {
     uint64_t authorized_minor;          /* what may be captured now */
     uint64_t taken_minor;               /* the part of that which the desk keeps even if it is not due */
     uint64_t payer, invoice, tip_minor; /* what new money is for */
-    bool pays_others;                   /* after its payer's lines */
+    const uint64_t *lines;              /* their ids */
+    size_t lines_count;
+    bool pays_others; /* after its payer's lines */
     bool is_advance, is_captured;
     bool brings_tip;        /* which is on the bill already, and not captured yet */
     bool is_foreign;        /* the booking has another currency now */
@@ -55,7 +57,10 @@ struct account_state {
     struct account_invoice invoices[ACCOUNT_INVOICES_MAX];
     size_t lines_count, funds_count, invoices_count;
     uint64_t last_id;
+    struct payer_name names[FOLIO_ACCOUNT_NAMES_COUNT_MAX];
+    size_t names_count;
     bool keeps_waivers;    /* only for receipts: their balance has to store the allowances */
+    bool joins_refunds;    /* a charge has just been voided */
     size_t refunding_fund; /* if not 0, it refunds the dishes that are taken off, whichever payments paid them */
 };
 
@@ -68,6 +73,8 @@ struct account_scope {
 #define ACCOUNT_SOLD ((struct account_scope){0})
 #define ACCOUNT_UNSOLD ((struct account_scope){.unsold = true})
 #define ACCOUNT_OF_PAYER(number) ((struct account_scope){.by_payer = true, .payer = (number)})
+#define ACCOUNT_CREDIT_OF(number)                                                                                      \
+    ((struct account_scope){.unsold = true, .by_payer = true, .payer = (number), .without = FOLIO_PROMISED})
 #define ACCOUNT_ON_INVOICE(number) ((struct account_scope){.by_invoice = true, .invoice = (number)})
 
 /* ---- account.c: lines and sums */
@@ -94,7 +101,8 @@ bool account_has (struct account_scope scope, const struct account_line *line);
 struct account_invoice *account_find_invoice (struct account_state *account, uint64_t number);
 
 typedef uint64_t account_measure (const struct account_line *line);
-account_measure account_price, account_paid, account_allowed, account_due; /* the price is after the discount */
+account_measure account_price, account_paid, account_allowed, account_written_off,
+    account_due; /* the price is after the discount */
 uint64_t account_sum (const struct account_state *account, struct account_scope scope, account_measure *measure);
 uint64_t account_paid_by (const struct account_state *account, struct account_scope scope, size_t fund);
 uint64_t account_allowed_by (const struct account_state *account, size_t fund);
@@ -102,6 +110,21 @@ uint64_t account_allowed_by (const struct account_state *account, size_t fund);
 uint64_t account_payer_of (const struct account_state *account, size_t fund);
 /* The credit of the invoice's payer. */
 uint64_t account_invoice_credit (const struct account_state *account, uint64_t number);
+
+/* ---- account_payers.c */
+
+bool account_has_payer (const struct account_state *account, uint64_t payer);
+/* Advances *payer to the next higher one. False after the last. */
+bool account_next_payer (const struct account_state *account, uint64_t *payer);
+/* The invoice that has the payer's present name. */
+uint64_t account_name_of (const struct account_state *account, uint64_t payer);
+void account_rename (struct account_state *account, uint64_t payer, uint64_t invoice);
+/* Leaves so many units or, with 0 units, that amount on sold line i. A new line behind it gets the rest, and the money first.
+ * False if that is no proper part of it, or the account is full. */
+bool account_split (struct account_state *account, size_t i, uint64_t units, uint64_t amount_minor);
+/* These return how much of the amount they have written off, or have made due again. */
+uint64_t account_write_off (struct account_state *account, struct account_scope scope, uint64_t amount_minor);
+uint64_t account_recover (struct account_state *account, struct account_scope scope, uint64_t amount_minor);
 
 /* ---- account_follow.c */
 
@@ -115,10 +138,14 @@ void account_follow (struct account_state *account, const struct folio *folio);
 uint64_t account_allow (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount_minor);
 /* Promises a refund: first of the fund's credit, and then as goodwill on what it has paid for. */
 void account_refund (struct account_state *account, size_t fund, uint64_t amount_minor);
-/* The payment was a mistake, and so was its goodwill. */
-void account_revoke (struct account_state *account, size_t fund);
+/* The payment was a mistake, and so was its goodwill beyond what was really handed back. */
+void account_revoke (struct account_state *account, size_t fund, uint64_t handed_minor);
 /* Enters or removes money until the lines have what the fund holds. */
 void account_balance (struct account_state *account, size_t fund);
+/* Promises the payer's money in the fund to another account: first credit, and then what has paid for anything but tips. */
+void account_release (struct account_state *account, size_t fund, uint64_t payer, uint64_t amount_minor);
+/* Takes the fund's money off all lines but tips and promised refunds, so that it enters again for the fund's payer. */
+void account_reassign (struct account_state *account, size_t fund);
 /* Adds the invoice, whose number its lines have been given, and makes them the payer's. */
 void account_invoice (struct account_state *account, const struct invoice_covered *covered, uint64_t payer);
 /* Gives an invoice's lines and payments to its successor, or with 0 takes the invoice out of the account. */

@@ -34,7 +34,7 @@ static enum turn turn_of (const struct account_line *line)
     if (line->discount_minor > 0)
         return HAS_SHARE;
     if (line->payer != ACCOUNT_GUEST || line->shown.kind == INVOICE_LINE_KIND_FEE ||
-        (line->source.traits & FOLIO_TIP) != 0)
+        (line->source.traits & (FOLIO_TIP | FOLIO_DEBT)) != 0)
         return NEVER;
     return line->source.item != 0 ? GUESTS_ITEM : GUESTS_OTHER;
 }
@@ -144,7 +144,9 @@ static void pass_to_heirs (const struct account_state *account, const struct acc
     struct account_line *old = origin->line;
     if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
         lapse (old,
-            amount_less (own_allowance (old), amount_share (account_price (old), origin->left, old->shown.quantity)));
+            amount_less (own_allowance (old),
+                amount_share (account_price (old), origin->left,
+                    old->sold && account_is_shared (old) ? (uint64_t) old->shown.amount_minor : old->shown.quantity)));
     for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next) {
         (void) pass_allowance (old, heir->line, UINT64_MAX);
         (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
@@ -237,10 +239,14 @@ static void retire (struct account_state *account, const struct account_origin *
     struct account_line *old = origin->line;
     for (const struct account_heir *heir = origin->heirs; heir != NULL && passes_money && old->sold; heir = heir->next)
         pour (old->paid, heir->line->paid, account->funds_count, account_due (heir->line));
+    for (const struct account_heir *heir = origin->heirs; heir != NULL && passes_money; heir = heir->next)
+        (void) amount_move (&old->written_off_minor, &heir->line->written_off_minor, account_due (heir->line));
+    old->written_off_minor = 0;
     old->fee_minor = old->sold ? origin->fee_minor : amount_share (old->fee_minor, origin->left, old->shown.quantity);
     old->sold = false;
     const bool is_voided = old->shown.kind == INVOICE_LINE_KIND_CHARGE && origin->heirs == NULL;
-    old->shown.quantity = (old->source.traits & FOLIO_DIVISIBLE) != 0 ? is_voided : origin->left;
+    old->shown.quantity =
+        (old->source.traits & FOLIO_DIVISIBLE) != 0 && !account_is_shared (old) ? is_voided : origin->left;
     old->shown.amount_minor = 0;
     old->id = old->invoice = old->discount_minor = 0;
     account->lines[account->lines_count++] = old;
@@ -249,6 +255,9 @@ static void retire (struct account_state *account, const struct account_origin *
 /* A larger discount or allowance frees the newest payments. */
 static void free_excess (struct account_state *account, struct account_line *line)
 {
+    if (line->written_off_minor > 0)
+        line->written_off_minor = amount_min (
+            line->written_off_minor, amount_less (account_price (line), account_paid (line) + account_allowed (line)));
     uint64_t excess = amount_less (account_paid (line) + account_allowed (line), account_price (line));
     for (size_t f = account->funds_count; f-- > 0 && excess > 0;)
         excess -= amount_move (&line->paid[f], &account_credit_line (account, line)->paid[f], excess);

@@ -33,7 +33,8 @@ static uint64_t amount_of (const struct account_line *line)
 
 static uint64_t units_of (const struct account_line *line)
 {
-    return has_trait (line, FOLIO_DIVISIBLE) ? amount_of (line) : line->shown.quantity;
+    return has_trait (line, FOLIO_DIVISIBLE) && (line->sold || !account_is_shared (line)) ? amount_of (line)
+                                                                                          : line->shown.quantity;
 }
 
 /* Its units in each night, rounded up. */
@@ -133,14 +134,18 @@ static unsigned likeness_of (const struct account_line *old, const struct piece 
     const bool same_code = old->source.code == now->source.code, is_divisible = has_trait (old, FOLIO_DIVISIBLE);
     if (old->shown.kind != now->shown.kind || (!same_code && old->shown.kind == INVOICE_LINE_KIND_EXTRA))
         return 0;
+    if (((old->source.traits ^ now->source.traits) & (FOLIO_DEBT | FOLIO_DIVISIBLE)) != 0 &&
+        (old->source.item != 0 || has_trait (old, FOLIO_DEBT) || has_trait (now, FOLIO_DEBT)))
+        return 0;
     /* An equal print means the same time, although a change of time zone may have given it another day. */
     bool same_days =
         is_part_of (old, piece) ||
-        (has_trait (old, FOLIO_NIGHTLY)
+        (has_trait (old, FOLIO_NIGHTLY) || account_is_shared (old)
                 ? old->shown.first_day <= piece->last_day && piece->first_day <= old->shown.last_day
                 : is_divisible || old->print == now->print ||
                       (piece->first_day <= old->shown.first_day && old->shown.last_day <= piece->last_day));
-    bool same_price = old->source.product == now->source.product && old->shown.tax_rate == now->shown.tax_rate &&
+    bool same_price = (!account_is_shared (old) || is_part_of (old, piece)) &&
+                      old->source.product == now->source.product && old->shown.tax_rate == now->shown.tax_rate &&
                       (wide) amount_of (old) * piece->units == (wide) amount_of (now) * units_of (old);
     return (account_same_source (old, now) ? SOURCE : 0U) | (same_code && same_days ? DAYS : 0U) |
            (same_price ? PRICE : 0U) | (piece->is_new ? NEW : 0U) | (old->sold ? SOLD : 0U) |
@@ -223,7 +228,7 @@ static void claim_in_turn (struct matching *work, bool fees)
     for (size_t r = 0; r < sizeof ranks / sizeof *ranks; r++)
         for (size_t i = 0; i < work->match->count; i++)
             if (is_fee (work->match->origins[i].line) == fees)
-                claim_all (work, &work->match->origins[i], ranks[r], 0);
+                claim_all (work, &work->match->origins[i], ranks[r], work->match->origins[i].lost);
 }
 
 /* ---- fees */
@@ -289,6 +294,12 @@ static void divide_fee (struct matching *work, struct piece *fee, enum fee_base 
 static void open_pieces (struct matching *work, const struct folio *folio)
 {
     uint64_t room = MINOR_UNITS_MAX; /* an order from before cluster version 3 can cost more than it owes */
+    const struct account_line *shared[ACCOUNT_LINES_MAX];
+    size_t shared_count = 0;
+    for (size_t i = 0; i < work->account->lines_count; i++)
+        if (account_is_shared (work->account->lines[i]))
+            shared[shared_count++] = work->account->lines[i];
+    meter_charge (shared_count * folio->count);
     work->pieces = account_alloc (work->account, folio->count * sizeof *work->pieces);
     for (size_t i = 0; i < folio->count; i++) {
         const struct folio_posting *posting = &folio->postings[i];
@@ -299,6 +310,9 @@ static void open_pieces (struct matching *work, const struct folio *folio)
         piece->whole.shown.amount_minor =
             (int64_t) amount_min (amount_of (&piece->whole), room + posting->discount_minor);
         room -= account_price (&piece->whole);
+        for (size_t k = 0; k < shared_count; k++)
+            if (account_same_source (shared[k], &piece->whole))
+                piece->whole.source.traits = (piece->whole.source.traits | FOLIO_DIVISIBLE) & ~(uint64_t) FOLIO_NIGHTLY;
         piece->units = piece->left = units_of (&piece->whole);
         piece->first_day = posting->line.first_day;
         piece->last_day = posting->line.last_day;
@@ -336,7 +350,21 @@ static uint64_t payer_of_rest (const struct account_match *match, const struct p
     for (size_t i = 0; i < match->count && piece->whole.shown.kind == INVOICE_LINE_KIND_CHARGE && !piece->has_line; i++)
         if (account_same_source (match->origins[i].line, &piece->whole))
             return match->origins[i].line->payer;
-    return ACCOUNT_GUEST;
+    return piece->whole.payer;
+}
+
+/* The payers who share an item gain in proportion when it becomes cheaper. */
+static uint64_t lost_share (const struct matching *work, const struct account_line *old)
+{
+    uint64_t was = 0, now = 0;
+    if (!old->sold || !account_is_shared (old))
+        return 0;
+    meter_charge (work->match->count + work->count);
+    for (size_t i = 0; i < work->match->count; i++)
+        was += account_same_source (work->match->origins[i].line, old) ? amount_of (work->match->origins[i].line) : 0;
+    for (size_t i = 0; i < work->count; i++)
+        now += account_same_source (&work->pieces[i].whole, old) ? work->pieces[i].left : 0;
+    return amount_share (amount_of (old), amount_less (was, now), was);
 }
 
 void account_match (struct account_state *account, const struct folio *folio, struct account_match *match)
@@ -352,6 +380,8 @@ void account_match (struct account_state *account, const struct folio *folio, st
         if (!keep (&work, old))
             match->origins[match->count++] = (struct account_origin){.line = old, .left = units_of (old)};
     }
+    for (size_t i = 0; i < match->count; i++)
+        match->origins[i].lost = lost_share (&work, match->origins[i].line);
     claim_in_turn (&work, false);
     for (size_t i = match->count; i-- > 0;) /* what was given up comes back, the latest first */
         if (!match->origins[i].line->sold)

@@ -17,6 +17,7 @@ struct account_origin {
     struct account_line *line;
     struct account_heir *heirs;
     uint64_t left;         /* its units that no heir has */
+    uint64_t lost;         /* of a shared line: its part of what the item costs less */
     uint64_t stayed_minor; /* what its heirs on the same days cost */
     uint64_t fee_minor;    /* its share of the new fees */
 };
@@ -36,6 +37,12 @@ struct account_match {
 /* Replaces the account's lines by those of the folio, in no order. Changed lines have their payers and invoices, but no
  * money yet. A new fee has, as carried_minor, how much it can carry. */
 void account_match (struct account_state *account, const struct folio *folio, struct account_match *match);
+
+/* Whether an invoice has divided the line's item by amounts. Unsold, such a line has its amount as its quantity. */
+static inline bool account_is_shared (const struct account_line *line)
+{
+    return (line->source.traits & FOLIO_DIVISIBLE) != 0 && line->source.item != 0;
+}
 
 /* Does nothing for a line without an invoice. */
 static inline void account_outdate (struct account_state *account, uint64_t invoice)

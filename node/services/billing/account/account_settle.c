@@ -35,7 +35,7 @@ static uint64_t pay (struct account_state *account, size_t fund, struct account_
     return split.amount;
 }
 
-/* The invoices from the oldest on, and then what is not invoiced. */
+/* The invoices from the oldest on, then what is not invoiced, and last what was written off. */
 static uint64_t pay_in_order (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount)
 {
     uint64_t paid = 0;
@@ -44,7 +44,15 @@ static uint64_t pay_in_order (struct account_state *account, size_t fund, struct
         scope.invoice = i < account->invoices_count ? account->invoices[i].covered.number : 0;
         paid += pay (account, fund, scope, amount - paid);
     }
-    return paid;
+    scope.by_invoice = false;
+    return paid + pay (account, fund, scope, account_recover (account, scope, amount - paid));
+}
+
+/* Also what was written off. */
+static uint64_t pay_all (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount)
+{
+    const uint64_t paid = pay (account, fund, scope, amount);
+    return paid + pay (account, fund, scope, account_recover (account, scope, amount - paid));
 }
 
 static uint64_t pay_with_new_money (struct account_state *account, size_t f, uint64_t amount)
@@ -54,7 +62,13 @@ static uint64_t pay_with_new_money (struct account_state *account, size_t f, uin
         return 0;
     uint64_t paid = pay (account, f, (struct account_scope){.by_payer = true, .by_invoice = true, .with = FOLIO_TIP},
         amount_min (amount, fund->tip_minor));
-    paid += fund->invoice != 0 ? pay (account, f, ACCOUNT_ON_INVOICE (fund->invoice), amount - paid) : 0;
+    if (fund->invoice != 0)
+        paid += pay_all (account, f, ACCOUNT_ON_INVOICE (fund->invoice), amount - paid);
+    for (size_t i = 0; i < fund->lines_count; i++)
+        paid += pay_all (account, f,
+            (struct account_scope){.by_payer = true, .payer = fund->payer, .id = fund->lines[i]}, amount - paid);
+    if (fund->lines_count > 0 && paid > 0)
+        return paid;
     paid += pay_in_order (account, f, ACCOUNT_OF_PAYER (fund->payer), amount - paid);
     return paid + (fund->pays_others ? pay_in_order (account, f, ACCOUNT_SOLD, amount - paid) : 0);
 }
@@ -117,17 +131,21 @@ uint64_t account_allow (struct account_state *account, size_t fund, struct accou
 /* A tip is the staff's money and a city tax the town's, so goodwill reaches them last. */
 void account_refund (struct account_state *account, size_t fund, uint64_t amount_minor)
 {
-    static const unsigned spared[] = {FOLIO_TIP | FOLIO_CITY_TAX, FOLIO_CITY_TAX, 0};
+    static const unsigned spared[] = {
+        FOLIO_TIP | FOLIO_CITY_TAX | FOLIO_DEBT, FOLIO_TIP | FOLIO_CITY_TAX, FOLIO_CITY_TAX, 0};
     uint64_t left = amount_less (amount_minor, credit_of (account, fund));
     for (size_t i = 0; i < sizeof spared / sizeof *spared; i++)
         left -= account_allow (account, fund, (struct account_scope){.without = spared[i]}, left);
     account->funds[fund].promised_minor = amount_minor;
 }
 
-void account_revoke (struct account_state *account, size_t fund)
+void account_revoke (struct account_state *account, size_t fund, uint64_t handed_minor)
 {
+    const uint64_t all = account_allowed_by (account, fund);
+    struct amount_split kept =
+        amount_split_of (amount_min (handed_minor, amount_less (all, account->funds[fund].promised_minor)), all);
     for (size_t i = 0; i < account->lines_count; i++)
-        account->lines[i]->allowed[fund] = 0;
+        account->lines[i]->allowed[fund] = amount_split_next (&kept, account->lines[i]->allowed[fund]);
 }
 
 void account_balance (struct account_state *account, size_t fund)
@@ -144,10 +162,28 @@ void account_balance (struct account_state *account, size_t fund)
     }
 }
 
+void account_release (struct account_state *account, size_t fund, uint64_t payer, uint64_t amount_minor)
+{
+    (void) unpay (account, fund, (struct account_scope){.by_payer = true, .payer = payer, .without = FOLIO_TIP},
+        amount_less (amount_minor, account_paid_by (account, ACCOUNT_CREDIT_OF (payer), fund)), TO_CREDIT);
+    (void) take_credit (account, fund, ACCOUNT_CREDIT_OF (payer), amount_minor, TO_COUNTERPART);
+}
+
+void account_reassign (struct account_state *account, size_t fund)
+{
+    earmark (account, fund);
+    (void) unpay (account, fund, (struct account_scope){.without = FOLIO_TIP}, UINT64_MAX, AWAY);
+    (void) unpay (account, fund, (struct account_scope){.unsold = true, .without = FOLIO_PROMISED}, UINT64_MAX, AWAY);
+    account->funds[fund].tip_minor = account->funds[fund].held_minor > 0 ? 0 : account->funds[fund].tip_minor;
+}
+
 void account_invoice (struct account_state *account, const struct invoice_covered *covered, uint64_t payer)
 {
     const struct account_scope guests = {.by_payer = true, .by_invoice = true, .invoice = covered->number},
                                uninvoiced = {.by_payer = true, .payer = payer, .by_invoice = true};
+    for (size_t i = 0; i < account->lines_count; i++)
+        if (account->lines[i]->invoice == covered->number && account->lines[i]->payer != payer)
+            account->lines[i]->written_off_minor = 0;
     /* What the guest has paid for lines that somebody else takes over pays the guest's other lines first. Only an
  * advance is surely the guest's own money, and comes off them in full. */
     for (size_t f = account->funds_count; f-- > 0 && payer != ACCOUNT_GUEST;) {
@@ -199,8 +235,7 @@ static void use_credit (struct account_state *account, size_t fund, bool same_so
         }
         if (same_source || credit->paid[fund] == 0 || credit->payer == done)
             continue;
-        const struct account_scope own = {
-            .unsold = true, .by_payer = true, .payer = credit->payer, .without = FOLIO_PROMISED};
+        const struct account_scope own = ACCOUNT_CREDIT_OF (credit->payer);
         uint64_t used = pay_in_order (account, fund,
             (struct account_scope){.by_payer = true, .payer = credit->payer, .without = spared},
             amount_min (left, account_paid_by (account, own, fund)));
@@ -220,20 +255,38 @@ static bool use_all_credit (struct account_state *account)
     return spared != 0;
 }
 
-/* Exchanges another fund's credit for a dish against what the refunding fund has paid for the same payer. */
+/* Exchanges the fund's credit on this line against what another fund has paid for the same payer. */
+static void exchange (struct account_state *account, struct account_line *credit, size_t fund, size_t to)
+{
+    uint64_t left = fund != to && credit->paid[fund] > 0 ? free_credit (account, fund) : 0;
+    for (size_t k = 0; left > 0 && account->lines[k]->sold; k++) {
+        struct account_line *line = account->lines[k];
+        uint64_t most = line->payer == credit->payer ? amount_min (left, line->paid[to]) : 0;
+        left -= amount_move (
+            &line->paid[to], &line->paid[fund], amount_move (&credit->paid[fund], &credit->paid[to], most));
+    }
+}
+
 static void redirect_refund (struct account_state *account, size_t fund)
 {
-    const size_t to = account->refunding_fund;
-    uint64_t left = fund != to ? free_credit (account, fund) : 0;
-    for (size_t i = account->lines_count; i-- > 0 && left > 0 && !account->lines[i]->sold;) {
-        struct account_line *dish = account->lines[i];
-        for (size_t k = 0; dish->shown.kind == INVOICE_LINE_KIND_ITEM && account->lines[k]->sold; k++) {
-            struct account_line *line = account->lines[k];
-            uint64_t most = line->payer == dish->payer ? amount_min (left, line->paid[to]) : 0;
-            left -= amount_move (
-                &line->paid[to], &line->paid[fund], amount_move (&dish->paid[fund], &dish->paid[to], most));
-        }
-    }
+    for (size_t i = account->lines_count; i-- > 0 && !account->lines[i]->sold;)
+        if (account->lines[i]->shown.kind == INVOICE_LINE_KIND_ITEM)
+            exchange (account, account->lines[i], fund, account->refunding_fund);
+}
+
+/* A voided charge goes back in one refund, from the newest of its payments that covers it. */
+static void join_refunds (struct account_state *account, struct account_line *credit)
+{
+    if (credit->shown.kind != INVOICE_LINE_KIND_CHARGE ||
+        (credit->source.traits & (FOLIO_PROMISED | FOLIO_SURPLUS)) != 0)
+        return;
+    size_t to = account->funds_count - 1;
+    while (to > 0 && (credit->paid[to] == 0 ||
+                         credit->paid[to] + account_paid_by (account, ACCOUNT_OF_PAYER (credit->payer), to) <
+                             account_paid (credit)))
+        to--;
+    for (size_t f = 1; f < account->funds_count && to > 0; f++)
+        exchange (account, credit, f, to);
 }
 
 static void capture (struct account_state *account, size_t f)
@@ -275,6 +328,8 @@ void account_settle (struct account_state *account, const struct folio *folio)
         earmark (account, f);
     }
     const bool has_spared_tips = use_all_credit (account);
+    for (size_t i = account->lines_count; account->joins_refunds && i-- > 0 && !account->lines[i]->sold;)
+        join_refunds (account, account->lines[i]);
     for (size_t f = 1; f < account->funds_count; f++) {
         if (account->funds[f].authorized_minor > 0)
             capture (account, f);

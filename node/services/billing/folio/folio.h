@@ -33,6 +33,7 @@ enum folio_trait {
     FOLIO_CITY_TAX = 16,
     FOLIO_SURPLUS = 32,  /* no posting has it: money that has paid for nothing */
     FOLIO_PROMISED = 64, /* nor this: credit whose refund can no longer be called off */
+    FOLIO_DEBT = 128,    /* no sale: money that was paid out for the guest */
 };
 
 struct folio_posting {
@@ -40,9 +41,12 @@ struct folio_posting {
     struct line_source source;
     uint64_t print;                  /* the same as long as the same thing is sold at the same price */
     uint64_t discount_minor;         /* its share of the discount lines */
+    uint64_t allowed_minor;          /* its goodwill, after settlement_add_goodwill */
+    const struct booking_debt *debt; /* or NULL */
     const struct id *offer;          /* NULL for a fee, and for all of an order but its dishes */
     const struct reserve_line *sold; /* the line of a reservation that it comes from, or NULL */
     uint64_t last_used_day;          /* if the guest has left before line.last_day; otherwise 0 */
+    uint64_t departure_day;          /* likewise */
     uint64_t month; /* the last day of the month whose nights it has, if later ones were cut off; otherwise 0 */
 };
 
@@ -66,7 +70,14 @@ void folio_open_in (struct service_call *call, struct folio_booking booking, con
 /* The same, but a reservation with `by_month` has a posting for the nights of each month, if the folio has room. */
 void folio_open_by_month (
     struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio);
-/* Whether that may make a difference. */
+/* The part of a posting that counts on a range of days. Every report reads this. */
+struct folio_amounts {
+    uint64_t price_minor, discount_minor;
+    uint64_t net_minor; /* less the discount and the goodwill, with VAT */
+};
+struct folio_amounts folio_amounts_on (
+    struct folio_booking booking, const struct folio_posting *posting, uint64_t first_day, uint64_t last_day);
+/* Whether the nights of an item lie in several months. */
 bool folio_crosses_month (const struct reservation *reservation);
 /* Only the bill, which is quicker. */
 void folio_bill (struct service_call *call, struct folio_booking booking, const struct id *provider, struct bill *bill);
@@ -77,6 +88,7 @@ static inline bool folio_is_sum (const struct invoice_line *line)
     return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT;
 }
 
+struct bytes folio_debt_name (struct service_call *call, const struct booking_debt *debt);
 /* The source and print that this charge, or sum of charges, has in a folio. */
 struct folio_posting folio_charge (const struct reserve_line *charge);
 
@@ -98,6 +110,10 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
 /* The part of the total in this shard that would not be owed if no guest came. */
 uint64_t folio_saved_by_no_show (struct service_call *call, const struct reservation *reservation);
 
+/* By how much the provider's price falls once it deducts its tables' deposit from a meal. */
+uint64_t folio_deductible (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+/* Changes only the loaded record. */
+void folio_use_deposit (struct service_call *call, struct reservation *reservation, const struct id *provider);
 /* The desk frees the room of a no-show by cancelling the booking. */
 bool folio_is_cancelled_no_show (const struct reservation *reservation);
 

@@ -41,3 +41,29 @@ void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
     posting.print = folio_print_line (posting.print, line);
     folio->postings[folio->count++] = posting;
 }
+
+struct bytes folio_debt_name (struct service_call *call, const struct booking_debt *debt)
+{
+    char reference[sizeof "ABC123"] = "";
+    if (!debt->has_reference)
+        return BYTES_LITERAL ("Paid out of a reversed payment");
+    memcpy (reference, debt->reference.data, debt->reference.len);
+    return bytes_text (service_text (call, "Bill ", reference, NULL, NULL, NULL, NULL));
+}
+
+void folio_draft_debts (struct folio_draft *draft, const struct booking_debt *debts, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        const uint64_t code = checksum64 (0, id_bytes (&debts[i].payment));
+        if (id_equal (&debts[i].provider, &draft->folio->bill.provider))
+            folio_draft_add (draft, (struct folio_posting){.line = {.kind = INVOICE_LINE_KIND_CHARGE,
+                                                               .name = folio_debt_name (draft->call, &debts[i]),
+                                                               .first_day = debts[i].day,
+                                                               .last_day = debts[i].day,
+                                                               .quantity = 1,
+                                                               .amount_minor = (int64_t) debts[i].amount_minor},
+                                        .source = {.code = code, .traits = FOLIO_DEBT},
+                                        .print = code,
+                                        .debt = &debts[i]});
+    }
+}

@@ -17,6 +17,7 @@ struct folio_draft {
 
 void folio_draft_add (struct folio_draft *draft, struct folio_posting posting);
 
+void folio_draft_debts (struct folio_draft *draft, const struct booking_debt *debts, size_t count);
 uint64_t folio_day (const struct time_zone *zone, uint64_t time_s);
 
 /* Mixes a number into a print. A print must not depend on anything that changes without the booking, such as a zone. */

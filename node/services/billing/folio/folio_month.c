@@ -50,10 +50,57 @@ static struct folio_posting cut (struct folio_posting *rest)
     return first;
 }
 
+/* How much of the discount counts on these days. *next is the first day from `first_day` on that may have some. */
+static uint64_t discount_on (struct folio_booking booking, const struct folio *folio,
+    const struct folio_posting *discount, uint64_t first_day, uint64_t last_day, uint64_t *next)
+{
+    uint64_t sum = 0;
+    *next = DAY_NUMBER_MAX;
+    meter_charge (8 * folio->count);
+    for (const struct folio_posting *sold = folio->postings; sold < folio->postings + folio->count; sold++) {
+        if (sold->discount_minor == 0 || sold->line.tax_rate != discount->line.tax_rate ||
+            !id_equal (sold->offer, discount->offer))
+            continue;
+        const uint64_t share = folio_amounts_on (booking, sold, first_day, last_day).discount_minor,
+                       begins = (sold->source.traits & FOLIO_NIGHTLY) != 0 ? sold->line.first_day : sold->line.last_day;
+        sum += share;
+        if (share > 0)
+            *next = amount_min (*next,
+                amount_max (first_day, sold->departure_day > 0 ? amount_min (begins, sold->departure_day) : begins));
+    }
+    return sum;
+}
+
+/* Each month's share counts on its first night in that month. */
+static void cut_discounts (struct folio_booking booking, struct folio *folio)
+{
+    for (uint64_t i = 0, from = 0, day; i < folio->count; i++) {
+        struct folio_posting *discount = &folio->postings[i];
+        if (discount->line.kind != INVOICE_LINE_KIND_DISCOUNT ||
+            discount_on (booking, folio, discount, from, DAY_NUMBER_MAX, &day) == 0) {
+            from = 0;
+            continue;
+        }
+        discount->line.first_day = discount->line.last_day = day;
+        discount->month = last_of_month (day);
+        const int64_t share = (int64_t) discount_on (booking, folio, discount, from, discount->month, &day);
+        from = share < -discount->line.amount_minor && folio->count < FOLIO_LINES_MAX ? discount->month + 1 : 0;
+        if (from > 0 && share == 0) {
+            i--;
+        } else if (from > 0) {
+            memmove (discount + 1, discount, (folio->count++ - i) * sizeof *discount);
+            discount->line.amount_minor = -share;
+            discount[1].line.amount_minor += share;
+        }
+    }
+}
+
 void folio_open_by_month (
     struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio)
 {
     folio_open (call, booking, provider, folio);
+    if (booking.order == NULL && booking.reservation->discount_by_month)
+        cut_discounts (booking, folio);
     for (size_t i = 0;
          booking.order == NULL && booking.reservation->by_month && i < folio->count && folio->count < FOLIO_LINES_MAX;
          i++) {

@@ -45,6 +45,9 @@ void order_owes (const struct order *order, struct bill *bill)
         .price_minor = ended ? 0 : price,
         .owed_minor = ended || order->state == ORDER_STATE_PLACED ? 0 : price,
         .open = cooks || order->state == ORDER_STATE_PLACED};
+    for (size_t i = 0; i < order->debts_count; i++)
+        bill->price_minor = bill->owed_minor =
+            amount_min (bill->owed_minor + order->debts[i].amount_minor, MINOR_UNITS_MAX);
 }
 
 /* A line from before cluster version 3 has the rate that its offer had at the upgrade. */
@@ -167,12 +170,10 @@ static void add_delivery (struct folio_draft *draft, const struct basket *basket
     }
 }
 
-void folio_draft_order (struct folio_draft *draft, const struct order *order)
+static void add_sales (struct folio_draft *draft, const struct order *order)
 {
     struct basket basket = {.day = order->has_day ? order->day : folio_day (draft->zone, order->created_ms / 1000)};
-    order_owes (order, &draft->folio->bill);
-    if (order->state == ORDER_STATE_PLACED || folio_order_is_void (order))
-        return;
+
     for (size_t i = 0; i < order->lines_count; i++)
         add_dish (draft, &basket, &order->lines[i]);
     for (size_t i = 0; i < basket.count; i++)
@@ -186,4 +187,12 @@ void folio_draft_order (struct folio_draft *draft, const struct order *order)
         (struct invoice_line){.kind = INVOICE_LINE_KIND_EXTRA,
             .name = BYTES_LITERAL ("Tip"),
             .amount_minor = (int64_t) order->tip_minor});
+}
+
+void folio_draft_order (struct folio_draft *draft, const struct order *order)
+{
+    order_owes (order, &draft->folio->bill);
+    if (order->state != ORDER_STATE_PLACED && !folio_order_is_void (order))
+        add_sales (draft, order);
+    folio_draft_debts (draft, order->debts, order->debts_count);
 }

@@ -24,6 +24,8 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
     for (size_t i = 0; i < reservation->fees_count; i++)
         if (service_is_local (call, &reservation->fees[i].to))
             add_payee (&reservation->fees[i].to, payees, &count);
+    for (size_t i = 0; i < reservation->debts_count && count < RESERVE_PAYEES_MAX; i++)
+        add_payee (&reservation->debts[i].provider, payees, &count);
     maitre_assert (count <= RESERVE_PAYEES_MAX);
     return count;
 }
@@ -101,6 +103,9 @@ static void add_sold (struct folio_draft *draft, const struct reservation *reser
     if (draft->folio->postings != NULL) {
         set_days (draft->zone, head, sold, reservation->created_ms, &posting.line);
         posting.last_used_day = last_used_day (reservation, head, sold);
+        if (posting.last_used_day > 0)
+            posting.departure_day =
+                posting.last_used_day + (reserve_item_taken (reservation, &reservation->items[sold->item]) > 0);
         if (sold->has_sum)
             posting.line.last_day = amount_max (posting.line.last_day, folio_day (draft->zone, sold->posted_ms / 1000));
         uint64_t print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);
@@ -137,6 +142,46 @@ static bool keep_slept (const struct reservation *reservation, struct reserve_li
     line->count = amount_min (line->count, amount_less (end, line->first));
     line->amount_minor = (int64_t) (line->count * line->quantity * line->unit_price_minor);
     return line->count > 0;
+}
+
+/* ---- a table's deposit */
+
+static bool has_used_deposit (const struct reservation *reservation, const struct id *provider)
+{
+    for (size_t i = 0; i < reservation->deposits_used_count; i++)
+        if (id_equal (&reservation->deposits_used[i], provider))
+            return true;
+    return false;
+}
+
+static uint64_t deposit_in (const struct reserve_line *line)
+{
+    return amount_min (
+        line->party_minor * line->quantity, amount_less ((uint64_t) line->amount_minor, line->discount_minor));
+}
+
+uint64_t folio_deductible (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    uint64_t sum = 0;
+    if (call->rules < RULES_6 || reservation->state != RESERVE_STATE_CONFIRMED ||
+        has_used_deposit (reservation, provider) ||
+        reservation->deposits_used_count == RESERVATION_DEPOSITS_USED_COUNT_MAX)
+        return 0;
+    for (size_t i = 0; i < reservation->lines_count; i++) {
+        const struct reserve_line *line = &reservation->lines[i];
+        if (line->party_minor > 0 && !is_absent (reservation, line) &&
+            reserve_has_item (reserve_items_at (call, reservation, provider), line->item))
+            sum += deposit_in (line);
+    }
+    return amount_min (sum, MINOR_UNITS_MAX);
+}
+
+void folio_use_deposit (struct service_call *call, struct reservation *reservation, const struct id *provider)
+{
+    reservation->has_deposits_used = true;
+    reservation->deposits_used =
+        service_clone (call, reservation->deposits_used, reservation->deposits_used_count, 1, sizeof *provider);
+    reservation->deposits_used[reservation->deposits_used_count++] = *provider;
 }
 
 /* ---- no-shows */
@@ -311,12 +356,14 @@ void folio_draft_reservation (
             (replaced && (line.kind == RESERVE_LINE_KIND_DISCOUNT || is_absent (reservation, &line))) ||
             (is_city_tax (&line) && !keep_slept (reservation, &line)))
             continue;
+        line.amount_minor -= has_used_deposit (reservation, provider) ? (int64_t) deposit_in (&line) : 0;
         if (replaced) { /* the other lines keep their shares of the discount */
             line.amount_minor -= (int64_t) line.discount_minor;
             line.discount_minor = 0;
         }
         add_sold (draft, reservation, &head, &lines[i], &line);
     }
+    folio_draft_debts (draft, reservation->debts, reservation->debts_count);
     add_fees (draft, reservation, &fees, fee);
     wide sum = draft->positive_minor - draft->negative_minor;
     folio->bill.price_minor = sum < MINOR_UNITS_MAX ? (uint64_t) sum : MINOR_UNITS_MAX;

@@ -175,6 +175,9 @@ void invoice_issue (struct service_call *call, struct invoice *invoice)
     maitre_assert (!invoice->has_credited_by);
     invoice->has_number = invoice->has_label = true;
     invoice->number = ref.number;
+    invoice->payer_id = amount_min (invoice->payer_id, ref.number); /* a new payer has a higher one until now */
+    for (size_t i = 0; i < invoice->bookings_count; i++)
+        invoice->bookings[i].payer_id = amount_min (invoice->bookings[i].payer_id, ref.number);
     invoice->label = make_label (call, invoice, settings.number_prefix, settings.number_digits);
     service_store (call, &key, &invoice_type, invoice);
     for (size_t i = invoice_subjects (invoice, subjects); i-- > 0;) {

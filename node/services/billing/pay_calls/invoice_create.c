@@ -4,7 +4,7 @@
 #include "node/services/base/rights.h"
 
 #include "node/services/billing/journal.h"
-#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay_move.h"
 
 #define DRAFT_NUMBER UINT64_MAX
 
@@ -18,35 +18,11 @@ struct draft {
     uint8_t names[INVOICE_LINES_COUNT_MAX][INVOICE_LINE_NAME_LEN_MAX];
     uint64_t position; /* of the last line that could have been chosen */
     struct invoice_untaxed untaxed;
+    struct unclear_payment unclear[INVOICE_UNCLEAR_PAYMENTS_COUNT_MAX];
+    size_t named;          /* payments that were found */
+    uint64_t credit_minor; /* that can move between its bookings */
+    bool uses_deposit[INVOICE_BOOKINGS_COUNT_MAX];
 };
-
-static bool choose_provider (struct service_call *call, const struct pay_about *about, struct id *provider)
-{
-    const struct invoice_create_request *request = call->request;
-    size_t found = 0;
-    if (about->kind == BILL_KIND_WALLET) {
-        service_refuse_field (
-            call, STATUS_NOT_FOUND, "NO_BOOKING", "there is no such reservation or order; check the id", "about");
-        return false;
-    }
-    for (size_t i = 0; i < about->payees_count; i++) {
-        if ((request->has_provider && !id_equal (&request->provider, &about->payees[i])) ||
-            !rights_may (call, &about->payees[i], RIGHT_BOOKINGS))
-            continue;
-        *provider = about->payees[i];
-        found++;
-    }
-    if (found == 0 && request->has_provider && rights_may (call, &request->provider, RIGHT_BOOKINGS))
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PROVIDER",
-            "this provider has nothing in that booking; use the id from the provider's own list of bookings",
-            "provider");
-    else if (found == 0)
-        (void) invoice_refuse_not_desk (call, "about");
-    else if (found > 1)
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
-            "each provider of this reservation issues its own invoice; name the provider", "provider");
-    return found == 1;
-}
 
 /* ---- the lines of one booking */
 
@@ -57,7 +33,8 @@ struct share {
     struct invoice_covered covered;
     size_t uninvoiced;       /* lines that could have been chosen */
     bool has_other_fee_rate; /* on an open invoice, than the request names */
-    bool has_own_fee_rate;   /* by this request or an earlier one */
+    bool has_bad_share;
+    bool has_own_fee_rate; /* by this request or an earlier one */
 };
 
 static bool is_chosen (const struct invoice_create_request *request, uint64_t position)
@@ -66,14 +43,34 @@ static bool is_chosen (const struct invoice_create_request *request, uint64_t po
     for (size_t i = 0; i < request->lines_count; i++)
         if (request->lines[i] == position)
             return true;
-    return !request->has_lines;
+    for (size_t i = 0; i < request->shares_count; i++)
+        if (request->shares[i].line == position)
+            return true;
+    return !request->has_lines && !request->has_shares;
+}
+
+/* Leaves on line i the part that the request names. False if there is no such part. */
+static bool cut_line (
+    const struct invoice_create_request *request, struct account_state *account, size_t i, uint64_t position)
+{
+    const struct invoice_line *line = &account->lines[i]->shown;
+    meter_charge (request->shares_count);
+    for (size_t k = 0; k < request->shares_count; k++) {
+        const struct invoice_share *part = &request->shares[k];
+        if (part->line == position)
+            return part->has_quantity != part->has_amount_minor &&
+                   ((part->has_quantity ? part->quantity == line->quantity
+                                        : (int64_t) part->amount_minor == line->amount_minor) ||
+                       account_split (account, i, part->quantity, part->amount_minor));
+    }
+    return true;
 }
 
 /* Gives the chosen lines the invoice's number. */
 static void choose_lines (struct share *share, uint64_t *position)
 {
     const struct invoice_create_request *request = share->settlement->call->request;
-    const struct account_state *account = &share->settlement->account;
+    struct account_state *account = &share->settlement->account;
     for (size_t i = 0; i < account->lines_count && account->lines[i]->sold; i++) {
         struct account_line *line = account->lines[i];
         const bool gets_rate = line->shown.kind == INVOICE_LINE_KIND_FEE && request->has_fee_tax_rate;
@@ -81,6 +78,9 @@ static void choose_lines (struct share *share, uint64_t *position)
         share->uninvoiced += line->invoice == 0;
         if (line->invoice != 0 || !is_chosen (request, ++*position))
             continue;
+        const size_t count = account->lines_count;
+        share->has_bad_share |= !cut_line (request, account, i, *position);
+        i += account->lines_count - count;
         line->invoice = share->covered.number;
         line->shown.tax_rate = gets_rate ? request->fee_tax_rate : line->shown.tax_rate;
     }
@@ -133,6 +133,7 @@ static struct share open_share (struct settlement *settlement, uint64_t number, 
                                           .currency = account->bill.currency,
                                           .has_separate = request->separate,
                                           .separate = request->separate}};
+    share.covered.has_pooled = share.covered.pooled = request->has_also && settlement->call->rules >= RULES_6;
     struct folio folio;
     folio_open (settlement->call, settlement->booking, &account->bill.provider, &folio);
     account_follow (account, &folio); /* a new time zone may have changed the lines' days */
@@ -140,13 +141,6 @@ static struct share open_share (struct settlement *settlement, uint64_t number, 
     choose_lines (&share, position);
     list_lines (&share, &folio);
     return share;
-}
-
-static void enter_share (const struct share *share, struct bytes buyer_name)
-{
-    account_invoice (&share->settlement->account, &share->covered,
-        share->covered.separate ? settlement_payer (share->settlement, buyer_name, share->covered.number)
-                                : ACCOUNT_GUEST);
 }
 
 /* False after refusing. */
@@ -166,6 +160,9 @@ static bool check_share (const struct share *share, const struct invoice *invoic
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_INVOICES",
             "this booking has as many open invoices as it may; issue a credit note for one, then invoice it again",
             &(struct refusal){.has_limit = true, .limit = ACCOUNT_INVOICES_MAX});
+    else if (share->has_bad_share)
+        return invoice_refuse_detail (
+            call, "shares", "this is no part of the line; give either a smaller amount or a smaller quantity");
     else if (share->part.lines_count == 0)
         return invoice_refuse_detail (call, "lines", "each booking needs a line; choose more lines");
     else if (!bytes_equal (account->bill.currency, invoice->currency))
@@ -201,17 +198,58 @@ static void note_untaxed (const struct share *share, struct invoice_untaxed *unt
     }
 }
 
+/* A table's deposit is deducted from a meal on the same invoice. */
+static bool uses_deposit (const struct settlement *settlement)
+{
+    struct service_call *call = settlement->call;
+    const struct invoice_create_request *request = call->request;
+    const struct reservation *booked = settlement->booking.reservation;
+    const struct id *provider = &settlement->account.bill.provider;
+    if (booked == NULL || settlement->account.invoices_count > 0 || folio_deductible (call, booked, provider) == 0 ||
+        stay_deposits (call, booked, provider) == 0)
+        return false;
+    for (size_t i = 0; i <= request->also_count; i++) {
+        const struct key key = key_entity (TABLE_ORDER, i == 0 ? &request->about : &request->also[i - 1]);
+        if (service_exists (call, &key))
+            return true;
+    }
+    return false;
+}
+
+static void note_payments (
+    struct draft *draft, const struct settlement *settlement, const struct invoice_payer *entered)
+{
+    draft->named += entered->named;
+    draft->credit_minor += settlement_credit_of (settlement, entered->payer);
+    for (size_t f = 1; f < settlement->account.funds_count; f++) {
+        const struct payment *payment = &settlement->payments[f - 1];
+        if (entered->is_unclear[f])
+            draft->unclear[draft->invoice.unclear_payments_count++] =
+                (struct unclear_payment){.payment = payment->payment,
+                    .amount_minor = payment_held (payment),
+                    .way = payment->way,
+                    .has_tender = payment->has_tender,
+                    .tender = payment->tender,
+                    .created_ms = payment->created_ms};
+    }
+}
+
 /* Copies a booking's lines into the draft, and adds what is due for them. False after refusing. */
-static bool add_booking (
-    struct service_call *call, struct draft *draft, const struct pay_about *about, const char *field)
+static bool add_booking (struct service_call *call, struct draft *draft, struct pay_about *about, const char *field)
 {
     struct invoice *invoice = &draft->invoice;
     uint64_t total_minor = about->kind == BILL_KIND_ORDER ? about->order.total_minor : about->reservation.total_minor;
     if (!bill_check_id (call, &about->id, field) || !bill_check_total (call, total_minor, field) ||
         !bill_check_total (call, total_minor + about->reservation.fee_minor, field))
         return false;
-    const struct share share = open_share (
-        settlement_open (call, pay_about_booking (about), &invoice->provider), DRAFT_NUMBER, &draft->position);
+    const struct invoice_create_request *request = call->request;
+    struct settlement *settlement = settlement_open (call, pay_about_booking (about), &invoice->provider);
+    if (invoice->bookings_count == 0 && !pay_check_payer (settlement, request->payer_id, "payer_id"))
+        return false;
+    draft->uses_deposit[invoice->bookings_count] = uses_deposit (settlement);
+    if (draft->uses_deposit[invoice->bookings_count])
+        folio_use_deposit (call, &about->reservation, &invoice->provider);
+    const struct share share = open_share (settlement, DRAFT_NUMBER, &draft->position);
     struct account_state *account = &share.settlement->account;
     if (!check_share (&share, invoice, field))
         return false;
@@ -221,8 +259,9 @@ static bool add_booking (
         line->name.data = memcpy (draft->names[invoice->lines_count], line->name.data, line->name.len);
     }
     note_untaxed (&share, &draft->untaxed);
-    enter_share (&share, invoice->buyer_name);
+    const struct invoice_payer entered = invoice_payer_enter (settlement, &share.covered, invoice->buyer_name, false);
     account_settle (account, NULL);
+    note_payments (draft, settlement, &entered);
     invoice->due_minor += settlement_due (share.settlement, account->invoices_count - 1);
     invoice->refunding_minor += account_invoice_credit (account, DRAFT_NUMBER);
     invoice->customer = invoice->bookings_count == 0 || id_equal (&invoice->customer, &account->bill.customer)
@@ -231,7 +270,9 @@ static bool add_booking (
     draft->bookings[invoice->bookings_count++] = (struct invoice_booking){.about = about->id,
         .has_whole = about->reservation.has_whole,
         .whole = about->reservation.whole,
-        .line_count = share.part.lines_count};
+        .line_count = share.part.lines_count,
+        .has_payer_id = call->rules >= RULES_6,
+        .payer_id = entered.payer};
     return true;
 }
 
@@ -258,18 +299,30 @@ static bool add_up (struct service_call *call, struct draft *draft)
 {
     const struct invoice_create_request *request = call->request;
     struct invoice *invoice = &draft->invoice;
-    for (size_t i = 0; i < request->lines_count; i++)
-        if (request->lines[i] > draft->position)
+    for (size_t i = 0; i < request->lines_count + request->shares_count; i++)
+        if ((i < request->lines_count ? request->lines[i] : request->shares[i - request->lines_count].line) >
+            draft->position)
             return invoice_refuse_detail (
                 call, "lines", "there is no such line; count those of a preview without discounts");
     invoice_add_up (call, invoice);
     uint64_t total_minor = (uint64_t) invoice->total_minor;
     if (!bill_check_total (call, total_minor, "also"))
         return false;
+    const uint64_t pooled_minor =
+        invoice->has_payer_id && invoice->has_bookings ? amount_min (draft->credit_minor, invoice->due_minor) : 0;
+    invoice->due_minor -= pooled_minor;
+    invoice->refunding_minor -= pooled_minor;
     invoice_set_paid (invoice);
     if (request->has_expected_total_minor && request->expected_total_minor != total_minor)
         service_refuse_field (call, STATUS_ABORTED, "PRICE_CHANGED",
             "the invoice's total is not the expected one; look at a new preview", "expected_total_minor");
+    else if (draft->named != request->payments_count)
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_PAYMENT",
+            "these are not payments of the invoice's bookings, each named once; read their bills", "payments");
+    else if (request->ask_first && invoice->unclear_payments_count > 0)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WHOSE_PAYMENT",
+            "it is not known whose money has paid for these lines; name the payments that are the buyer's, or none",
+            "payments");
     return !call->answered;
 }
 
@@ -280,14 +333,21 @@ static struct draft *compose (struct service_call *call)
     struct draft *draft = service_alloc (call, sizeof *draft);
     struct pay_about *first = service_alloc (call, sizeof *first);
     struct invoice *invoice = &draft->invoice;
-    draft->position = 0;
+    if (request->has_payer_id && request->separate == (request->payer_id == ACCOUNT_GUEST)) {
+        (void) invoice_refuse_detail (
+            call, "payer_id", "every payer but the guest gets a separate invoice; set separate to match");
+        return NULL;
+    }
+    draft->position = draft->named = draft->credit_minor = 0;
     draft->untaxed = (struct invoice_untaxed){0};
     *invoice = (struct invoice){.kind = INVOICE_KIND_INVOICE,
         .about = request->about,
         .lines = draft->lines,
         .has_bookings = request->has_also,
-        .bookings = draft->bookings};
-    if (!pay_about_open (call, &request->about, first) || !choose_provider (call, first, &invoice->provider))
+        .bookings = draft->bookings,
+        .unclear_payments = draft->unclear};
+    if (!pay_about_open (call, &request->about, first) ||
+        !pay_choose_provider (call, first, request->has_provider ? &request->provider : NULL, &invoice->provider))
         return NULL;
     invoice->currency = first->kind == BILL_KIND_ORDER ? first->order.currency : first->reservation.currency;
     invoice->decimals = offer_decimals (invoice->currency);
@@ -302,6 +362,8 @@ static struct draft *compose (struct service_call *call)
     invoice->reference = draft->bookings[0].reference;
     invoice->has_whole = draft->bookings[0].has_whole;
     invoice->whole = draft->bookings[0].whole;
+    invoice->has_payer_id = draft->bookings[0].has_payer_id;
+    invoice->payer_id = draft->bookings[0].payer_id;
     return add_up (call, draft) && invoice_set_details (call, pay_about_booking (first), draft->untaxed, invoice)
                ? draft
                : NULL;
@@ -317,7 +379,7 @@ static void cover (struct service_call *call, const struct invoice *invoice, con
     if (settlement == NULL)
         return;
     const struct share share = open_share (settlement, invoice->number, position);
-    enter_share (&share, invoice->buyer_name);
+    (void) invoice_payer_enter (settlement, &share.covered, invoice->buyer_name, true);
     if (share.covered.fee_minor > 0 && request->has_fee_tax_rate) /* all of the booking's fees keep the rate */
         journal_set_fee_tax_rate (call, settlement->booking, &invoice->provider, request->fee_tax_rate);
     settlement->actor = &call->principal.id;
@@ -329,16 +391,32 @@ void invoice_create_apply (struct service_call *call)
     struct draft *draft = compose (call);
     if (draft == NULL)
         return;
+    const struct invoice *invoice = &draft->invoice;
+    call->holds_credit = invoice->has_bookings && invoice->has_payer_id;
+    for (size_t i = 0; i < invoice->bookings_count; i++)
+        if (draft->uses_deposit[i])
+            pay_use_deposit (call, &draft->bookings[i].about, &invoice->provider);
     invoice_issue (call, &draft->invoice);
     draft->position = 0;
     for (size_t i = 0, mark = call->arena->used; i < draft->invoice.bookings_count; i++, call->arena->used = mark)
         cover (call, &draft->invoice, &draft->bookings[i].about, &draft->position);
+    if (call->holds_credit) {
+        pay_move_pool (call, &(struct invoice_ref){invoice->provider, invoice->number});
+        for (size_t i = 0; i < invoice->bookings_count; i++)
+            pay_release_credit (call, &draft->bookings[i].about, &invoice->provider);
+    }
     invoice_answer (call, &draft->invoice);
 }
 
 void invoice_preview_read (struct service_call *call)
 {
-    const struct draft *draft = compose (call);
-    if (draft != NULL)
-        service_reply_ok (call, &invoice_get_reply_type, &(struct invoice_get_reply){.invoice = draft->invoice});
+    struct draft *draft = compose (call);
+    if (draft == NULL)
+        return;
+    for (size_t i = 0; i < draft->invoice.bookings_count; i++)
+        draft->bookings[i].has_payer_id &= draft->bookings[i].payer_id != DRAFT_NUMBER;
+    draft->invoice.has_payer_id = draft->bookings[0].has_payer_id;
+    draft->invoice.has_unclear_payments = draft->invoice.unclear_payments_count > 0;
+
+    service_reply_ok (call, &invoice_get_reply_type, &(struct invoice_get_reply){.invoice = draft->invoice});
 }

@@ -46,7 +46,10 @@ void invoice_answer (struct service_call *call, const struct invoice *issued)
         .label = issued->label,
         .has_missing = issued->has_missing,
         .missing = issued->missing,
-        .missing_count = issued->missing_count};
+        .missing_count = issued->missing_count,
+        .has_warning = issued->unclear_payments_count > 0,
+        .warning = BYTES_LITERAL ("It is not known whose money had paid for these lines. If the amount due is wrong, "
+                                  "reverse the invoice, and issue it again with the buyer's payments.")};
     service_reply_ok (call, &invoice_reply_type, &reply);
 }
 

@@ -54,21 +54,24 @@ static uint64_t total_for (const struct invoice *invoice, const struct id *about
     return (uint64_t) part.total_minor;
 }
 
-/* A reversed invoice has no lines any more, so this is what its buyer owes for the booking. */
+/* With what was written off. A reversed invoice has no lines any more, so it counts all of its buyer's. */
 static uint64_t buyers_due (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
     const struct settlement *settlement = settlement_load (call, about, 0, &invoice->provider);
     if (settlement == NULL)
         return 0;
-    const uint64_t payer =
-        invoice->separate ? settlement_payer (settlement, invoice->buyer_name, invoice->number) : ACCOUNT_GUEST;
-    return account_sum (&settlement->account, ACCOUNT_OF_PAYER (payer), account_due);
+    const struct account_scope lines = invoice->has_credited_by
+                                           ? ACCOUNT_OF_PAYER (settlement_invoice_payer (settlement, invoice))
+                                           : ACCOUNT_ON_INVOICE (invoice->number);
+    return account_sum (&settlement->account, lines, account_written_off) +
+           (invoice->has_credited_by ? account_sum (&settlement->account, lines, account_due)
+                                     : settlement_unpaid (call, invoice, about));
 }
 
 /* A payment that has just been entered is not counted yet, but must not be entered twice. */
 static uint64_t left_to_enter (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
-    uint64_t left = (invoice->has_credited_by ? buyers_due : settlement_unpaid) (call, invoice, about);
+    uint64_t left = buyers_due (call, invoice, about);
     struct key order = key_entity (TABLE_ORDER, about);
     struct payment *payments;
     for (size_t i = payments_of (

@@ -20,6 +20,9 @@ service_apply pay_create_apply;
 service_apply pay_cancel_apply;
 service_apply pay_refund_apply;
 service_apply pay_reverse_apply;
+service_apply pay_correct_apply;
+service_apply pay_transfer_apply;
+service_apply pay_write_off_apply;
 service_apply pay_resolve_apply;
 service_apply pay_report_apply;
 service_apply pay_reconcile_apply;
@@ -102,6 +105,25 @@ static inline struct folio_booking pay_about_booking (const struct pay_about *ab
 /* Finds it, and what the caller is to it. False after refusing (NO_BOOKING) when there is none, or none that he may see. */
 bool pay_about_open (struct service_call *call, const struct id *id, struct pay_about *about);
 
+/* The same for a stored booking, whoever asks. */
+struct pay_about *pay_about_load (struct service_call *call, const struct id *id);
+/* The one provider of the booking whose desk the caller is. `named` may be NULL. False after refusing. */
+bool pay_choose_provider (
+    struct service_call *call, const struct pay_about *about, const struct id *named, struct id *provider);
+/* False after refusing (NO_PAYER). */
+bool pay_check_payer (const struct settlement *settlement, uint64_t payer, const char *field);
+/* The amount that the request names, or with 0 the most. 0 after refusing (TOO_MUCH). */
+uint64_t pay_choose_amount (struct service_call *call, uint64_t wanted_minor, uint64_t most_minor, const char *message);
+/* Answers with the amount, and with what the booking has left to pay. */
+void pay_answer_amount (
+    struct service_call *call, const struct id *about, const struct id *provider, uint64_t amount_minor);
+/* The bill is there from the first payment or write-off on. */
+void pay_keep_bill (struct service_call *call, const struct pay_about *about, const struct bill *bill);
+/* Lists a decision of the desk among the provider's changes, with the name of its call. */
+void pay_record_change (struct service_call *call, struct change_record change, const struct id *provider,
+    uint64_t before_minor, uint64_t after_minor);
+/* For a payment that the node makes. */
+struct id pay_new_id (struct service_call *call, const struct id *about);
 /* What the booking costs at one of its providers, and what he was paid. */
 void pay_about_bill (
     struct service_call *call, const struct pay_about *about, const struct id *provider, struct bill *bill);
@@ -142,6 +164,33 @@ struct services_reply pay_create_at_desk (
 /* Adds the tip of a new payment to its booking. False after refusing. */
 bool pay_tip_add (struct service_call *call, struct pay_about *about, struct payment *payment);
 void pay_tip_remove (struct service_call *call, struct pay_about *about, const struct payment *payment);
+
+/* ---- pay_manage.c */
+
+void pay_refuse_state (struct service_call *call, const struct payment *payment, enum status status, const char *reason,
+    const char *message);
+/* False after refusing: something is under way outside, and cannot be called back. */
+bool pay_is_idle (struct service_call *call, const struct payment *payment);
+struct change_record pay_change_of (const struct payment *payment, enum change_kind kind);
+
+/* ---- pay_lines.c */
+
+/* Gives a new payment the payer and lines that its request names. *due_minor is what they have left to pay, less the payments
+ * for them that are under way. False after refusing. */
+bool pay_lines_choose (
+    struct service_call *call, const struct pay_about *about, struct payment *payment, uint64_t *due_minor);
+
+/* ---- invoice_payer.c */
+
+/* Whose the lines of a new invoice become in one booking. */
+struct invoice_payer {
+    uint64_t payer;
+    size_t named; /* payments that the request names */
+    bool is_unclear[ACCOUNT_FUNDS_MAX];
+};
+/* Adds the invoice, whose number its lines have, to the account. With `stores`, the named payments keep their new payer. */
+struct invoice_payer invoice_payer_enter (
+    struct settlement *settlement, const struct invoice_covered *covered, struct bytes buyer_name, bool stores);
 
 /* ---- pay_confirm.c */
 
@@ -191,7 +240,7 @@ void pay_card_account_assign (struct service_call *call, struct payment *payment
 /* Whether the text has the form of a Stripe account's id, and is therefore safe in an HTTP header. */
 bool pay_card_account_is_valid (struct bytes account);
 
-/* Nobody has to hand an advance back while the guest is still there. */
+/* Nobody has to hand back an advance for an open booking, or the credit of a guest who is in the house. */
 bool pay_is_open_advance (struct service_call *call, const struct payment *payment);
 
 /* Shards have lost their writes since that time, so the worker must read the later events of cards again. */

@@ -114,6 +114,8 @@ void pay_about_bill (
         return;
     }
     bill->given_minor = bill_of (&bills, provider)->given_minor;
+    bill->written_off_minor = bill_of (&bills, provider)->written_off_minor;
+    bill->has_written_off_minor = bill->written_off_minor > 0;
     bill_count (call, bill);
 }
 
@@ -236,4 +238,11 @@ void pay_settle (struct service_call *call, struct settlement *settlement, struc
     }
     if (!call->damaged && !payment_load (call, &payment->payment, payment))
         service_damage (call);
+}
+
+struct pay_about *pay_about_load (struct service_call *call, const struct id *id)
+{
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    find (call, id, 0, about);
+    return about;
 }

@@ -37,6 +37,8 @@ static void add_up (const struct bill *bill, struct bill *all)
     all->has_credit_minor = all->has_credit_minor || bill->has_credit_minor;
     add_amount (&all->separate_due_minor, bill->separate_due_minor);
     all->has_separate_due_minor = all->separate_due_minor > 0;
+    add_amount (&all->written_off_minor, bill->written_off_minor);
+    all->has_written_off_minor = all->written_off_minor > 0;
     all->open = all->open || bill->open;
 }
 
@@ -89,6 +91,8 @@ static bool add_bills (struct service_call *call, const struct pay_about *about,
         bill->separate_due_minor =
             call->rules >= RULES_5 && bill->due_minor > 0 ? pay_separate_due (call, about, &bill->provider) : 0;
         bill->has_separate_due_minor = bill->separate_due_minor > 0;
+        bill->deductible_minor = folio_deductible (call, &about->reservation, &bill->provider);
+        bill->has_deductible_minor = bill->deductible_minor > 0;
     }
     return true;
 }
@@ -117,15 +121,19 @@ static void add_payments (struct service_call *call, const struct pay_about *abo
             reply->payments[reply->payments_count++] = reply->payments[i];
 }
 
-static struct bytes payer_name (struct service_call *call, const struct bill *bill, uint64_t payer)
+static void add_payer (const struct settlement *settlement, uint64_t payer, struct pay_bill_reply *reply)
 {
-    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
-    size_t mark = call->arena->used, len = 0;
-    struct invoice first;
-    if (payer != ACCOUNT_GUEST && invoice_load_part (call, bill, payer, &first))
-        memcpy (name, first.buyer_name.data, len = first.buyer_name.len);
-    call->arena->used = mark;
-    return bytes_of (name, len);
+    const struct account_state *account = &settlement->account;
+    const struct account_scope lines = ACCOUNT_OF_PAYER (payer);
+    const struct bytes name = settlement_payer_name (settlement, payer);
+    reply->payers[reply->payers_count++] = (struct bill_payer){.provider = account->bill.provider,
+        .payer_id = payer,
+        .has_name = name.len > 0,
+        .name = name,
+        .amount_minor = account_sum (account, lines, account_price) - account_sum (account, lines, account_allowed),
+        .due_minor = account_sum (account, lines, account_due),
+        .credit_minor = settlement_credit_of (settlement, payer),
+        .written_off_minor = account_sum (account, lines, account_written_off)};
 }
 
 /* False after refusing. */
@@ -133,8 +141,13 @@ static bool add_lines (struct settlement *settlement, struct pay_bill_reply *rep
 {
     struct service_call *call = settlement->call;
     const struct account_state *account = &settlement->account;
-    if (reply->lines_count + account->lines_count > PAY_BILL_REPLY_LINES_COUNT_MAX)
+    if (amount_max (reply->lines_count, reply->payers_count + 1) + account->lines_count >
+        PAY_BILL_REPLY_LINES_COUNT_MAX)
         return refuse_many (call);
+    reply->has_payers = call->rules >= RULES_6;
+    for (uint64_t payer = ACCOUNT_GUEST; reply->has_payers && payer != ACCOUNT_UNKNOWN;
+         (void) account_next_payer (account, &payer))
+        add_payer (settlement, payer, reply);
     for (size_t i = 0; i < account->lines_count && account->lines[i]->sold; i++) {
         const struct account_line *line = account->lines[i];
         struct bill_line *shown = &reply->lines[reply->lines_count++];
@@ -151,11 +164,16 @@ static bool add_lines (struct settlement *settlement, struct pay_bill_reply *rep
             .paid_minor = account_paid (line),
             .given_minor = account_allowed (line),
             .due_minor = account_due (line),
+            .has_payer_id = reply->has_payers,
+            .payer_id = line->payer,
+            .has_written_off_minor = line->written_off_minor > 0,
+            .written_off_minor = line->written_off_minor,
             .payments = service_alloc (call, account->funds_count * sizeof *shown->payments)};
+        shown->has_debt = shown->debt = (line->source.traits & FOLIO_DEBT) != 0;
         shown->has_tip = shown->tip = (line->source.traits & FOLIO_TIP) != 0;
         shown->payer = i > 0 && account->lines[i - 1]->payer == line->payer
                            ? shown[-1].payer
-                           : payer_name (call, &account->bill, line->payer);
+                           : settlement_payer_name (settlement, line->payer);
         shown->has_payer = shown->payer.len > 0;
         for (size_t f = 1; f < account->funds_count; f++)
             if (line->paid[f] > 0)
@@ -165,9 +183,13 @@ static bool add_lines (struct settlement *settlement, struct pay_bill_reply *rep
     return true;
 }
 
-/* The other shard may have reached cluster version 5 before this one. */
+/* The other shard may have reached a cluster version before this one. */
 static void hide_newer (const struct service_call *call, struct bill *bill)
 {
+    if (call->rules >= RULES_6)
+        return;
+    bill->has_written_off_minor = bill->has_deductible_minor = false;
+    bill->written_off_minor = 0;
     if (call->rules >= RULES_5)
         return;
     bill->has_credit_minor = bill->has_separate_due_minor = false;
@@ -227,6 +249,7 @@ void pay_bill_read (struct service_call *call)
         .parts_count = billed.count};
     add_payments (call, about, &reply);
     reply.has_lines = request->with_lines;
+    reply.payers = service_alloc (call, reply.has_lines ? PAY_BILL_REPLY_PAYERS_COUNT_MAX * sizeof *reply.payers : 0);
     reply.lines = service_alloc (call, reply.has_lines ? PAY_BILL_REPLY_LINES_COUNT_MAX * sizeof *reply.lines : 0);
     for (size_t i = 0; reply.has_lines && i < about->payees_count; i++)
         if (pay_may_see (call, about, &about->payees[i]) &&

@@ -114,7 +114,7 @@ static bool is_under_way (const struct payment *payment, const struct bill *bill
 
 /* What is being paid to a provider. */
 struct under_way {
-    size_t count; /* of all payments for the booking */
+
     uint64_t sum_minor;
     uint64_t pages_minor; /* the part of the sum that waits for a customer on a card payment page */
 };
@@ -122,8 +122,8 @@ struct under_way {
 static struct under_way under_way (struct service_call *call, const struct bill *bill)
 {
     struct payment *payments;
-    struct under_way all = {.count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments)};
-    for (size_t i = 0; i < all.count; i++) {
+    struct under_way all = {0};
+    for (size_t i = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments); i-- > 0;) {
         if (!is_under_way (&payments[i], bill))
             continue;
         all.sum_minor += payments[i].amount_minor;
@@ -140,7 +140,11 @@ static void close_pages (struct service_call *call, const struct bill *bill, uin
     size_t mark = call->arena->used;
     struct under_way pending = under_way (call, bill);
     uint64_t due = bill->due_minor, covered = taken_minor + pending.sum_minor - pending.pages_minor;
-    uint64_t left = (request->has_amount_minor || request->tip_only) && due > covered ? due - covered : 0;
+    uint64_t left = (request->has_amount_minor || request->has_bill_lines || request->payer_id != ACCOUNT_GUEST ||
+                        request->tip_only) &&
+                            due > covered
+                        ? due - covered
+                        : 0;
     struct payment *payments;
     size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
     for (struct payment *page = payments; page < payments + count; page++) {
@@ -187,7 +191,8 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     const struct pay_about *about, const struct bill *bill, bool replaces, struct payment *payment)
 {
     const uint64_t separate = payment->has_invoice ? 0 : pay_separate_due (call, about, &bill->provider);
-    const bool guest_only = request->has_guest_only
+    const bool guest_only = request->has_payer_id ? request->payer_id == ACCOUNT_GUEST
+                            : request->has_guest_only
                                 ? request->guest_only
                                 : request->advance || (separate > 0 && !request->has_amount_minor &&
                                                           !pay_may_handle (call, about, &bill->provider));
@@ -196,9 +201,15 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
-    due = due > pending ? due - pending : 0;
-    const uint64_t amount_minor =
-        request->has_amount_minor || request->tip_only ? request->amount_minor : amount_less (next, pending);
+    due = amount_less (due + (request->has_amount_minor ? bill->written_off_minor : 0), pending);
+    next = amount_less (next, pending);
+    payment->has_payer_id = request->has_payer_id;
+    if (request->payer_id != ACCOUNT_GUEST || request->has_bill_lines) {
+        if (!pay_lines_choose (call, about, payment, &due))
+            return false;
+        next = due;
+    }
+    const uint64_t amount_minor = request->has_amount_minor || request->tip_only ? request->amount_minor : next;
     /* Only cash against an amount due gives change. All else stays in the till until it is refunded. */
     const bool gives_change = request->tender <= PAY_TENDER_CASH && !request->advance && due > 0;
     payment->amount_minor = amount_minor + request->tip_minor;
@@ -206,12 +217,12 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     payment->taken_minor =
         payment->has_taken_minor ? payment->amount_minor - (gives_change ? amount_less (amount_minor, due) : 0) : 0;
     if (call->rules >= RULES_5) {
-        payment->has_guest_only = payment->guest_only =
-            !payment->has_invoice && (guest_only || separate == 0 || amount_minor + separate <= due);
+        payment->has_guest_only = payment->guest_only = !payment->has_invoice && payment->payer_id == ACCOUNT_GUEST &&
+                                                        (guest_only || separate == 0 || amount_minor + separate <= due);
         payment->has_advance = payment->advance =
             request->advance || (request->way == PAY_WAY_DESK && due == 0 && amount_minor > 0);
     }
-    bool full = begun.count == PAYMENTS_MAX && !replaces;
+    bool full = !replaces && settlement_payments_left (call, bill) == 0;
     struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = full, .limit = PAYMENTS_MAX};
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
@@ -240,25 +251,6 @@ static bool open_fill (struct service_call *call, const struct pay_create_reques
             "the wallet is being filled already; finish that payment, or cancel it", NULL);
 
     return !call->answered;
-}
-
-_Static_assert(BILLS_BILLS_COUNT_MAX >= PAYMENTS_MAX, "each bill has a payment");
-
-/* The bill is there from the first payment on. */
-static void keep_bill (struct service_call *call, const struct pay_about *about, const struct bill *bill)
-{
-    struct bills bills;
-    (void) bills_load (call, &bill->about, &bills);
-    if (bill_of (&bills, &bill->provider) != NULL)
-        return;
-    maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
-    folio_bill (call, pay_about_booking (about), &bill->provider, &bills.bills[bills.bills_count++]);
-    bills_store (call, &bills);
-    if (bill->given_minor == 0)
-        return;
-    struct settlement *settlement = settlement_open (call, pay_about_booking (about), &bill->provider);
-    convert_part_inherit (settlement, bill->given_minor);
-    settlement_close (settlement);
 }
 
 static struct payment payment_for (
@@ -337,7 +329,7 @@ static void create (struct service_call *call, uint64_t invoice, bool is_exact)
         pay_lost_enter (call, &lost, &payment);
     payment_add (call, &payment);
     if (!fills)
-        keep_bill (call, about, &bill);
+        pay_keep_bill (call, about, &bill);
     pay_answer (call, &payment);
 }
 
@@ -359,8 +351,7 @@ static void create_at_desk (struct service_call *call)
 struct services_reply pay_create_at_desk (
     struct service_call *call, struct pay_create_request *request, uint64_t invoice)
 {
-    uint64_t unique = checksum64 (call->meta->events_last, id_bytes (&call->request_id)) >> 16;
-    request->payment = id_make (call->time_ms, id_hash (&request->about), unique);
+    request->payment = pay_new_id (call, &request->about);
     request->way = PAY_WAY_DESK;
     return draft_run (call, METHOD_NUMBER_PAY_CREATE, create_at_desk, &(struct desk_request){*request, invoice});
 }

@@ -1,4 +1,4 @@
-/* What people do to a payment: Cancel, Refund, Reverse, Resolve. */
+/* What people do to a payment: Cancel, Refund, Resolve. */
 #include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/changes/changes.h"
@@ -8,27 +8,26 @@
 #include "node/services/ordering/order/order.h"
 #include "schemas/runtime/assert.h"
 
-static void refuse_state (struct service_call *call, const struct payment *payment, enum status status,
-    const char *reason, const char *message)
+void pay_refuse_state (struct service_call *call, const struct payment *payment, enum status status, const char *reason,
+    const char *message)
 {
     struct refusal refusal = {
         .has_state = true, .state = payment->state, .has_version = true, .version = payment->version};
     service_refuse (call, status, reason, message, &refusal);
 }
 
-/* False after refusing: something is under way outside, and cannot be called back. */
-static bool is_idle (struct service_call *call, const struct payment *payment)
+bool pay_is_idle (struct service_call *call, const struct payment *payment)
 {
     if (!payment->has_step)
         return true;
-    refuse_state (call, payment, STATUS_ABORTED, "UNDER_WAY",
+    pay_refuse_state (call, payment, STATUS_ABORTED, "UNDER_WAY",
         payment->way == PAY_WAY_DESK && payment_is_stuck (payment)
             ? "an earlier refund of this payment is pending; hand that back first"
             : "something is being done about this payment just now; read it again, then decide");
     return false;
 }
 
-static struct change_record change_of (const struct payment *payment, enum change_kind kind)
+struct change_record pay_change_of (const struct payment *payment, enum change_kind kind)
 {
     return (struct change_record){.kind = kind,
         .subject = payment->about,
@@ -41,7 +40,8 @@ static struct change_record change_of (const struct payment *payment, enum chang
 static void record_refund (
     struct service_call *call, const struct payment *payment, uint64_t before_minor, uint64_t after_minor)
 {
-    changes_add_amount (call, &payment->provider, change_of (payment, CHANGE_KIND_REFUND), before_minor, after_minor);
+    changes_add_amount (
+        call, &payment->provider, pay_change_of (payment, CHANGE_KIND_REFUND), before_minor, after_minor);
 }
 
 static void promise_refund (struct settlement *settlement, size_t fund, uint64_t amount_minor)
@@ -72,7 +72,7 @@ void pay_cancel_apply (struct service_call *call)
         return;
     }
     if (payment.state > PAY_STATE_AUTHORIZED) {
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+        pay_refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "this payment has ended, or was captured; the provider can refund it, or reverse it if the desk entered it "
             "by mistake");
         return;
@@ -81,7 +81,7 @@ void pay_cancel_apply (struct service_call *call)
         pay_answer (call, &payment); /* what the caller wants is being done */
         return;
     }
-    if (!waits && !is_idle (call, &payment))
+    if (!waits && !pay_is_idle (call, &payment))
         return;
     if (payment.way == PAY_WAY_DESK && !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
         return;
@@ -127,18 +127,6 @@ static void refund_dish (struct service_call *call, struct payment *payment, str
         pay_answer (call, payment);
 }
 
-/* 0 after refusing. */
-static uint64_t choose_refund (struct service_call *call, uint64_t most_minor, const char *message)
-{
-    const struct pay_refund_request *request = call->request;
-    if (most_minor > 0 && request->amount_minor <= most_minor)
-        return request->has_amount_minor ? request->amount_minor : most_minor;
-    struct refusal refusal = {
-        .has_field = true, .field = BYTES_LITERAL ("amount_minor"), .has_due_minor = true, .due_minor = most_minor};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH", message, &refusal);
-    return 0;
-}
-
 static void refund_amount (
     struct service_call *call, const struct payment *payment, const struct pay_about *about, uint64_t amount_minor)
 {
@@ -152,12 +140,16 @@ static void refund_amount (
     maitre_assert (fund > 0);
     if (names_lines)
         amount_minor = account_allow (account, fund, lines,
-            choose_refund (call, account_paid_by (account, lines, fund),
+            pay_choose_amount (call, request->amount_minor, account_paid_by (account, lines, fund),
                 "this payment has paid less than that for this line or tip; refund less, or choose another payment"));
     if (call->answered || (is_goodwill && !rights_check_waiter (call, &payment->provider, RIGHT_CORRECT, "payment")))
         return;
     if (is_goodwill)
         record_refund (call, payment, payment_held (payment), payment_held (payment) - amount_minor);
+    /* A guest who gets back all that they paid online has received no goodwill for another payer. */
+    if (!names_lines && payment->way != PAY_WAY_DESK && payment->guest_only && amount_minor == payment_held (payment))
+        for (uint64_t payer = ACCOUNT_GUEST; account_next_payer (account, &payer);)
+            account_release (account, fund, payer, UINT64_MAX);
     promise_refund (settlement, fund, amount_minor);
 }
 
@@ -169,19 +161,19 @@ void pay_refund_apply (struct service_call *call)
     if (!pay_open_desk (call, &request->payment, &payment, &about))
         return;
     if (payment.state != PAY_STATE_CAPTURED) {
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+        pay_refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "nothing of this payment was captured; cancel it instead");
         return;
     }
-    if (payment_credit (&payment) == 0 && !is_idle (call, &payment))
+    if (payment_credit (&payment) == 0 && !pay_is_idle (call, &payment))
         return;
     if (request->has_line || request->has_quantity) {
         if (rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "line"))
             refund_dish (call, &payment, &about);
         return;
     }
-    uint64_t amount_minor = choose_refund (
-        call, payment_held (&payment), "no more can be given back than is left of the payment; refund less");
+    uint64_t amount_minor = pay_choose_amount (call, request->amount_minor, payment_held (&payment),
+        "no more can be given back than is left of the payment; refund less");
     if (amount_minor > 0 && about.kind != BILL_KIND_WALLET) {
         refund_amount (call, &payment, &about, amount_minor);
     } else if (amount_minor > 0) { /* a top-up has no account */
@@ -189,79 +181,6 @@ void pay_refund_apply (struct service_call *call)
         payment_store (call, &payment, NULL);
         pay_answer (call, &payment);
     }
-}
-
-static bool is_in_other_tender (const struct payment *payment, const struct pay_step *step)
-{
-    return step->kind == PAY_STEP_KIND_REFUND && step->result == PAY_RESULT_DONE && step->has_tender &&
-           step->tender != amount_max (payment->tender, PAY_TENDER_CASH);
-}
-
-/* Refunds are a part of the mistake, and each tender must end as it began. Returns what the payment holds again. */
-static uint64_t take_back_refunds (struct settlement *settlement, struct payment *payment)
-{
-    uint64_t sum = 0;
-    for (size_t i = 0; i < payment->steps_count; i++) {
-        struct pay_step *refund = &payment->steps[i];
-        if (!is_in_other_tender (payment, refund))
-            continue;
-        pay_refund_came_back (settlement->call, payment, refund);
-        (void) settlement_money_moved (settlement, payment, refund);
-        sum += refund->amount_minor;
-    }
-    return sum;
-}
-
-/* No money has moved, so nothing waits to be handed back. The event names the document that takes the receipt back. */
-void pay_reverse_apply (struct service_call *call)
-{
-    const struct pay_cancel_request *request = call->request;
-    struct payment payment;
-    struct pay_about about;
-    if (!pay_open_desk (call, &request->payment, &payment, &about))
-        return;
-    const struct pay_step was = payment.step;
-    bool had = payment.has_step, captured = payment.state == PAY_STATE_CAPTURED;
-    uint64_t left = captured ? payment.captured_minor - payment.refunded_minor : payment.amount_minor;
-    if (payment.way != PAY_WAY_DESK) {
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BAD_WAY",
-            "this money was really paid, by card or from a wallet; cancel or refund the payment");
-        return;
-    }
-    struct settlement *settlement = settlement_open (call, pay_about_booking (&about), &payment.provider);
-    const size_t fund = settlement_fund (settlement, &payment.payment);
-    bool has_effect = left > 0 || account_allowed_by (&settlement->account, fund) > 0;
-    for (size_t i = 0; i < payment.steps_count; i++)
-        has_effect = has_effect || is_in_other_tender (&payment, &payment.steps[i]);
-    if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms || !has_effect)
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
-            "nothing is left of this payment; check which one is meant");
-    if (call->answered || (!payment_is_stuck (&payment) && !is_idle (call, &payment)) ||
-        !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
-        return;
-    struct change_record change = change_of (&payment, CHANGE_KIND_REVERSED_PAYMENT);
-    change.payer = account_payer_of (&settlement->account, fund);
-    change.has_payer = change.payer != ACCOUNT_UNKNOWN;
-    changes_add_amount (call, &payment.provider, change, left, 0);
-    settlement->actor = &call->principal.id;
-    account_revoke (&settlement->account, fund);
-    left += take_back_refunds (settlement, &payment);
-    payment.has_reversed_ms = true;
-    payment.reversed_ms = call->time_ms;
-    if (had)
-        payment_end (call, &payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the payment was entered by mistake"));
-    if (left > 0) {
-        payment_begin (call, &payment, captured ? PAY_STEP_KIND_REFUND : PAY_STEP_KIND_VOID, left);
-        pay_done (call, settlement, &payment);
-    }
-    payment_store_reversal (
-        call, &payment, had ? &was : NULL, left > 0 ? payment.steps[payment.steps_count - 1].receipt : 0, false);
-    pay_settle (call, settlement, &payment);
-    if (call->damaged)
-        return;
-    if (!had || was.kind != PAY_STEP_KIND_VOID)
-        pay_tip_remove (call, &about, &payment);
-    pay_answer (call, &payment);
 }
 
 void pay_resolve_apply (struct service_call *call)
@@ -274,17 +193,17 @@ void pay_resolve_apply (struct service_call *call)
     const struct pay_step was = payment.step;
     bool by_hand = request->has_by_hand && request->by_hand;
     if (!payment.has_step || payment.step.number != request->step) {
-        refuse_state (call, &payment, STATUS_ABORTED, "STALE_VERSION",
+        pay_refuse_state (call, &payment, STATUS_ABORTED, "STALE_VERSION",
             "this is not what the payment waits for any more; read it again, then decide");
         return;
     }
     if (by_hand && !payment_is_stuck (&payment)) {
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "UNDER_WAY",
+        pay_refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "UNDER_WAY",
             "this is still being tried, and would then be done twice; wait until it is refused");
         return;
     }
     if (!by_hand && payment.way == PAY_WAY_DESK) {
-        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BY_HAND",
+        pay_refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BY_HAND",
             "this is for somebody at the desk to do; do it, then say by_hand");
         return;
     }

@@ -42,6 +42,12 @@ struct listing {
 
 bool pay_is_open_advance (struct service_call *call, const struct payment *payment)
 {
+    struct reservation booked;
+    if (payment_credit (payment) > 0 && payment->kind == BILL_KIND_RESERVATION &&
+        reserve_load (call, &payment->about, &booked))
+        for (uint32_t items = reserve_items_at (call, &booked, &payment->provider); items != 0; items &= items - 1)
+            if (reserve_item_stage (&booked, (size_t) __builtin_ctz (items)) == RESERVE_STAGE_CHECKED_IN)
+                return true;
     struct bills bills;
     const struct bill *bill =
         payment->advance && payment_credit (payment) > 0 && bills_load (call, &payment->about, &bills)

@@ -10,7 +10,7 @@
  *   3. A reversal is booked in full, unless nothing is left of the payment.
  *   4. A refund that the desk has marked as handed back is not booked again when the processor reports it.
  */
-#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay_move.h"
 #include "node/services/billing/till/till.h"
 
 #define BY_HAND_MS                                                                                                     \
@@ -149,6 +149,10 @@ void pay_reconcile_apply (struct service_call *call)
     if (withdrawn != returned) { /* the books say so already */
         pay_answer (call, &payment);
         return;
+    }
+    if (!returned && payment.moved_minor > 0 && request->amount_minor > payment_held (&payment)) {
+        pay_move_recall (call, &payment, request->amount_minor - payment_held (&payment));
+        reversal = find_reversal (call, &payment, request->reference);
     }
     struct settlement *settlement = pay_settlement (call, &payment);
     const struct pay_step was = payment.step;

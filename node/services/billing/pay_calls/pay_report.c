@@ -31,7 +31,7 @@ void pay_done (struct service_call *call, struct settlement *settlement, struct 
     }
     if (refund || step.kind == PAY_STEP_KIND_CAPTURE) {
         ledger_enter_step (call, payment, &step);
-        if (step.by_hand && payment->has_provider)
+        if ((step.by_hand && payment->has_provider) || (step.has_moved_to && !payment->in_till))
             ledger_enter_till_refund (call, payment, (int64_t) step.amount_minor);
         receipt = settlement_money_moved (settlement, payment, &step);
     }
@@ -100,8 +100,8 @@ static bool take_failed_refund (struct service_call *call, struct settlement *se
         at++;
     bool busy = payment->has_step && !payment_is_stuck (payment);
     if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy || payment->steps[at].by_hand ||
-        payment->has_reversed_ms || payment->steps[at].kind != PAY_STEP_KIND_REFUND ||
-        payment->steps[at].result != PAY_RESULT_DONE)
+        payment->steps[at].has_moved_to || payment->has_reversed_ms ||
+        payment->steps[at].kind != PAY_STEP_KIND_REFUND || payment->steps[at].result != PAY_RESULT_DONE)
         return false;
     struct pay_step *failed = &payment->steps[at];
     pay_refund_came_back (call, payment, failed);

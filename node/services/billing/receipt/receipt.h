@@ -74,7 +74,7 @@ struct receipt_book {
     struct receipt_balance balance;  /* without its lines */
     struct receipt_book_line *lines; /* those that are sold come first */
     size_t count;
-    bool is_advance, keeps_waivers;
+    bool is_advance, keeps_waivers, is_debt;
 };
 
 /* The name as a receipt prints it. It may be written to `text`. */
@@ -98,5 +98,12 @@ int64_t receipt_book_replay (struct receipt_book *book, uint64_t number);
 /* Issues the document for what is moved, or several if one cannot hold it, and returns the first number. Without a
  * movement, it is a correction. */
 uint64_t receipt_issue (struct receipt_book *book, bool refund, struct receipt_movement *movement);
+
+/* For a debt that has grown by the amount, which may be negative. It is outside the balance. */
+void receipt_for_debt (
+    struct service_call *call, const struct bill *bill, const struct booking_debt *debt, int64_t amount_minor);
+/* Takes the receipt of a capture back as a mistake, and issues it again with that tender. Returns the new number. */
+uint64_t receipt_correct_tender (
+    struct service_call *call, const struct payment *payment, const struct pay_step *capture, uint64_t tender);
 
 #endif

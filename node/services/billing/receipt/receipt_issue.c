@@ -89,14 +89,19 @@ static void set_tax (struct receipt_book *book, bool refund, struct receipt_tax 
         last->rounding_minor = sign * (tax - wanted);
 }
 
-static void store (struct receipt_book *book, struct receipt *receipt)
+static void put (struct service_call *call, const struct receipt *receipt)
 {
     struct key key = receipt_key (&receipt->provider, receipt->number), rows[2];
+    service_store (call, &key, &receipt_type, receipt);
+    for (size_t i = receipt_index_keys (receipt, rows); i-- > 0;)
+        service_mark (call, &rows[i]);
+}
+
+static void store (struct receipt_book *book, struct receipt *receipt)
+{
     for (size_t i = 0; i < receipt->taxes_count; i++)
         set_tax (book, receipt->refund, &receipt->taxes[i]);
-    service_store (book->call, &key, &receipt_type, receipt);
-    for (size_t i = receipt_index_keys (receipt, rows); i-- > 0;)
-        service_mark (book->call, &rows[i]);
+    put (book->call, receipt);
     receipt->number++;
     receipt->lines_count = receipt->taxes_count = 0;
     receipt->amount_minor = 0;
@@ -147,6 +152,13 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, struct receipt_m
         .first_day = book->balance.first_day,
         .has_last_day = book->balance.has_last_day,
         .last_day = book->balance.last_day};
+    receipt.has_debt = receipt.debt = book->is_debt;
+    if (!correction &&
+        payment_only_moves (movement->payment, movement->step)) { /* both sides cancel out in one method */
+        receipt.has_moved = receipt.moved = true;
+        receipt.way = PAY_WAY_DESK;
+        receipt.has_tender = false;
+    }
     for (size_t i = 0; i < book->count; i++)
         while (book->lines[i].moved_minor != 0)
             if (!add_line (&receipt, &book->lines[i]))
@@ -154,4 +166,52 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, struct receipt_m
     store (book, &receipt);
     call->arena->used = mark;
     return first;
+}
+
+void receipt_for_debt (
+    struct service_call *call, const struct bill *bill, const struct booking_debt *debt, int64_t amount_minor)
+{
+    struct receipt_book_line line = {.stored.name = folio_debt_name (call, debt), .moved_minor = -amount_minor};
+    struct receipt_book book = {.call = call,
+        .bill = *bill,
+        .lines = &line,
+        .count = 1,
+        .is_debt = true,
+        .balance = {
+            .payment = debt->payment, .way = PAY_WAY_DESK, .has_tender = debt->has_tender, .tender = debt->tender}};
+    (void) receipt_issue (&book, amount_minor > 0,
+        &(struct receipt_movement){.payment = &(struct payment){.has_reversed_ms = debt->has_tender},
+            .step = &(struct pay_step){.has_moved_to = !debt->has_tender}});
+}
+
+/* A capture's receipt may continue under further numbers. */
+static uint64_t copy_capture (
+    struct service_call *call, const struct payment *payment, const struct pay_step *capture, bool is_mistake)
+{
+    const uint64_t first = numbering_next_number (call, receipt_last_number (call, &payment->provider));
+    for (uint64_t i = 0, sum = 0, mark = call->arena->used; sum < capture->amount_minor;
+         i++, call->arena->used = mark) {
+        const struct key key = receipt_key (&payment->provider, capture->receipt + i);
+        struct receipt receipt;
+        if (!service_load (call, &key, &receipt_type, &receipt)) {
+            service_damage (call);
+            break;
+        }
+        sum += receipt.amount_minor;
+        receipt.number = first + i;
+        receipt.at_ms = call->time_ms;
+        receipt.refund = receipt.has_mistake = receipt.mistake = is_mistake;
+        receipt.has_tender = payment->has_tender;
+        receipt.tender = payment->tender;
+        put (call, &receipt);
+    }
+    return first;
+}
+
+uint64_t receipt_correct_tender (
+    struct service_call *call, const struct payment *payment, const struct pay_step *capture, uint64_t tender)
+{
+    (void) copy_capture (call, payment, capture, true);
+    return copy_capture (
+        call, &(struct payment){.provider = payment->provider, .has_tender = true, .tender = tender}, capture, false);
 }

@@ -27,7 +27,7 @@ size_t receipt_index_keys (const struct receipt *receipt, struct key keys[2])
     keys[1] = receipt_index_prefix (&receipt->payment, RECEIPT_OF_PAYMENT, &receipt->provider);
     key_u64 (&keys[0], receipt->number);
     key_u64 (&keys[1], receipt->number);
-    return !receipt->has_reference ? 0 : receipt->correction ? 1 : 2;
+    return !receipt->has_reference ? 0 : receipt->correction || (receipt->debt && receipt->moved) ? 1 : 2;
 }
 
 struct key receipt_balance_key (const struct bill *bill)

@@ -46,7 +46,10 @@ static void add_row (struct listing *list, struct report_line row)
     for (size_t i = 0; i < list->settings.accounts_count; i++) {
         const struct account_rule *rule = &list->settings.accounts[i];
         int weight = 4 * rule->has_name + 2 * rule->has_kind + rule->has_tax_rate;
-        if (weight > best && (rule->has_kind ? rule->kind == row.kind : row.has_tax_rate) &&
+        if (weight > best &&
+            (row.moved || row.written_off ? rule->has_name
+                : rule->has_kind          ? rule->kind == row.kind
+                                          : row.has_tax_rate) &&
             (!rule->has_tax_rate || (row.has_tax_rate && rule->tax_rate == row.tax_rate)) &&
             (!rule->has_name || bytes_equal (rule->name, row.name))) {
             best = weight;
@@ -64,18 +67,22 @@ static void add_row (struct listing *list, struct report_line row)
 static uint64_t method_of (struct service_call *call, const struct folio_line *line)
 {
     struct payment payment;
+    if (line->moved || line->written_off) /* programs of earlier releases could not read a further kind */
+        return POSTING_KIND_IMPORTED;
     if (line->has_tender)
         return POSTING_KIND_CASH + line->tender - PAY_TENDER_CASH;
     if (!payment_load (call, &line->payment, &payment)) {
         service_damage (call);
         return POSTING_KIND_CASH;
     }
-    if (bytes_equal (line->name, BYTES_LITERAL (JOURNAL_DESK_REFUND)) &&
-        (payment.way != PAY_WAY_DESK || payment.tender == PAY_TENDER_IMPORTED))
+    if (line->kind == FOLIO_LINE_KIND_REFUND && payment.tender == PAY_TENDER_IMPORTED)
         return POSTING_KIND_CASH;
+    if (payment.way != PAY_WAY_DESK && bytes_equal (line->name, BYTES_LITERAL (JOURNAL_DESK_REFUND)))
+        return POSTING_KIND_CASH; /* cluster version 4 recorded no tender */
     if (payment.way != PAY_WAY_DESK)
         return payment.way == PAY_WAY_CARD ? POSTING_KIND_CARD : POSTING_KIND_WALLET;
-    return POSTING_KIND_CASH + amount_less (payment.tender, PAY_TENDER_CASH);
+    return POSTING_KIND_CASH +
+           amount_less (payment.has_first_tender ? payment.first_tender : payment.tender, PAY_TENDER_CASH);
 }
 
 /* The money of an opening entry has moved before cluster version 4, on unknown days. */
@@ -86,12 +93,17 @@ static void add_entry (struct listing *list, const struct id *about, const struc
         const struct folio_line *line = &entry->lines[i];
         if (journal_day (entry, line) != list->day || (entry->opening && !line->has_tax_rate))
             continue;
+        const bool is_money = line->has_payment || line->has_tender || line->moved || line->written_off;
         const struct report_line row = {.day = list->day,
             .reference = keep (list, reserve_reference (list->call, about)),
-            .kind = line->has_payment ? method_of (list->call, line) : line->kind,
+            .has_moved = line->moved,
+            .moved = line->moved,
+            .has_written_off = line->written_off,
+            .written_off = line->written_off,
+            .kind = is_money ? method_of (list->call, line) : line->kind,
             .name = keep (list, line->name),
             .amount_minor = line->amount_minor,
-            .has_tax_rate = line->has_tax_rate,
+            .has_tax_rate = line->has_tax_rate && !is_money,
             .tax_rate = line->tax_rate,
             .tax_minor = line->tax_minor,
             .currency = keep (list, line->currency),

@@ -1,6 +1,8 @@
 /* report.Occupancy: nights available from the counters, nights sold and their revenue from the folios. */
 #include "node/services/billing/report/report.h"
 
+#include "node/services/billing/settlement/settlement.h"
+
 #include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/units/load.h"
@@ -240,20 +242,17 @@ static void add_nights (const struct hotel *hotel, const struct reservation *boo
             add (hotel, day, &item->offer, booking->currency, sums);
 }
 
-/* Where a discount does not divide evenly, the first nights earn more. */
-static void add_revenue (const struct hotel *hotel, const struct reservation *booking, const struct reserve_line *line)
+static void add_revenue (
+    const struct hotel *hotel, const struct reservation *booking, const struct folio_posting *posting)
 {
-    const struct report *report = hotel->report;
-    uint64_t end = slept_until (booking, line->item);
-    const struct offer_head *head = &find_type (hotel, &line->offer)->head;
-    for (uint64_t day = report->first_day; day <= report->last_day; day++) {
-        if (day < line->first || day - line->first >= line->count || day >= end)
-            continue;
-        struct pricing_run_price run = pricing_discount_run (&booking->promotion, head, line, day);
-        uint64_t nights = run.end - run.first;
-        int64_t gross = (int64_t) (run.net_minor / nights + (day - run.first < run.net_minor % nights));
-        int64_t sums[REPORT_SUMS] = {[REVENUE] = gross - price_tax_signed (gross, line->tax_rate)};
-        add (hotel, day, &line->offer, booking->currency, sums);
+    if (reserve_item_stage (booking, posting->sold->item) == RESERVE_STAGE_NO_SHOW)
+        return;
+    for (uint64_t day = hotel->report->first_day; day <= hotel->report->last_day; day++) {
+        const int64_t gross =
+            (int64_t) folio_amounts_on ((struct folio_booking){.reservation = booking}, posting, day, day).net_minor;
+        int64_t sums[REPORT_SUMS] = {[REVENUE] = gross - price_tax_signed (gross, posting->line.tax_rate)};
+        if (gross > 0)
+            add (hotel, day, posting->offer, booking->currency, sums);
     }
 }
 
@@ -276,9 +275,10 @@ static void add_booking (struct report *report, void *argument, const struct res
     struct folio folio;
     folio_open_in (
         report->call, (struct folio_booking){.reservation = booking}, &report->query.provider, report->zone, &folio);
+    report->steps += settlement_add_goodwill (report->call, (struct folio_booking){.reservation = booking}, &folio);
     for (const struct folio_posting *posting = folio.postings; posting < folio.postings + folio.count; posting++)
         if (posting->line.kind == INVOICE_LINE_KIND_ITEM && find_type (hotel, posting->offer) != NULL)
-            add_revenue (hotel, booking, posting->sold);
+            add_revenue (hotel, booking, posting);
     report->steps += folio.count / 4;
 }
 

@@ -27,9 +27,7 @@ static bool is_first_of_dish (const struct folio *folio, size_t i)
 
 static int64_t price_of (const struct folio_posting *posting)
 {
-    return posting->line.kind == INVOICE_LINE_KIND_DISCOUNT
-               ? 0
-               : posting->line.amount_minor - (int64_t) posting->discount_minor;
+    return (int64_t) folio_amounts_on ((struct folio_booking){0}, posting, 0, DAY_NUMBER_MAX).net_minor;
 }
 
 /* What the line adds to the order's VAT at its rate, which is rounded once, as on the receipts. */
@@ -54,6 +52,7 @@ static void keep_delivery_tax (struct report *report, const struct order *order,
     folio_open_in (report->call, (struct folio_booking){.order = &whole}, &order->provider, report->zone, &sold);
     for (size_t back = 1; back <= now->count; back++) { /* both folios end with the same fees and tip */
         const struct invoice_line *fee = &now->postings[now->count - back].line;
+        sold.postings[sold.count - back].allowed_minor = now->postings[now->count - back].allowed_minor;
         int64_t rounding = fee->kind == INVOICE_LINE_KIND_DELIVERY
                                ? tax_of (now, now->count - back) - tax_of (&sold, sold.count - back)
                                : 0;
@@ -69,23 +68,13 @@ static void keep_delivery_tax (struct report *report, const struct order *order,
     }
 }
 
-static int64_t refunded_tips (struct report *report, const struct order *order)
-{
-    struct bills bills;
-    if (!bills_load (report->call, &order->order, &bills) || bills.bills[0].given_minor == 0)
-        return 0;
-    const struct settlement *settlement =
-        settlement_open (report->call, (struct folio_booking){.order = order}, &order->provider);
-    report->steps += settlement->account.funds_count * settlement->account.lines_count;
-    return (int64_t) account_sum (&settlement->account, (struct account_scope){.with = FOLIO_TIP}, account_allowed);
-}
-
 static void add_order (struct report *report, const struct order *order)
 {
     const struct report_sales_request *request = report->call->request;
     struct folio folio;
     folio_open_in (report->call, (struct folio_booking){.order = order}, &order->provider, report->zone, &folio);
-    report->too_large = report->too_large || (folio.count > 0 && folio.bill.owed_minor != order->total_minor);
+    report->steps += settlement_add_goodwill (report->call, (struct folio_booking){.order = order}, &folio);
+    report->too_large = report->too_large || (folio.count > 0 && order->total_minor > MINOR_UNITS_MAX);
     for (size_t i = 0; i < folio.count && !report->too_large; i++) {
         const struct invoice_line *line = &folio.postings[i].line;
         struct report_group group =
@@ -98,10 +87,11 @@ static void add_order (struct report *report, const struct order *order)
                     [TAX] = tax_of (&folio, i)});
         else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_DELIVERY)
             report_add (report, report->first_day, &group,
-                (int64_t[REPORT_SUMS]){[DELIVERY] = line->amount_minor, [DELIVERY_TAX] = tax_of (&folio, i)});
+                (int64_t[REPORT_SUMS]){
+                    [DELIVERY] = price_of (&folio.postings[i]), [DELIVERY_TAX] = tax_of (&folio, i)});
         else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_EXTRA)
-            report_add (report, report->first_day, &group,
-                (int64_t[REPORT_SUMS]){[TIPS] = line->amount_minor - refunded_tips (report, order)});
+            report_add (
+                report, report->first_day, &group, (int64_t[REPORT_SUMS]){[TIPS] = price_of (&folio.postings[i])});
     }
     if (order->refunded_minor > 0 && order->delivery_minor > 0 && !report->too_large)
         keep_delivery_tax (report, order, &folio);

@@ -46,7 +46,7 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
     const struct report_takings_request *request = report->call->request;
     struct report_group group = report_group_of (NULL, receipt->currency);
     int64_t sums[REPORT_SUMS] = {[TAX] = receipt->refund ? -(int64_t) part->tax_minor : (int64_t) part->tax_minor};
-    if (receipt->refund && (receipt->correction || receipt->mistake)) /* nothing was paid back */
+    if (receipt->refund && (receipt->correction || receipt->mistake || receipt->moved)) /* nothing was paid back */
         sums[CAPTURED] = -(int64_t) part->amount_minor;
     else
         sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;

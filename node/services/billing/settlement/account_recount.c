@@ -16,7 +16,7 @@ static const char *check_lines (const struct account_state *account, const struc
                 return "the lines of an account are out of order, or share an id";
         if (line->position >= folio->count || line->print != folio->postings[line->position].print)
             return "an account has a line that is not sold";
-        if (account_paid (line) + account_allowed (line) > account_price (line))
+        if (account_paid (line) + account_allowed (line) + line->written_off_minor > account_price (line))
             return "a line of an account has more money and goodwill than it costs";
         amounts[line->position] += (uint64_t) line->shown.amount_minor;
         carried += line->carried_minor;
@@ -40,6 +40,13 @@ static const char *check_payments (struct settlement *settlement)
         if (account_paid_by (account, ACCOUNT_SOLD, f) + account_paid_by (account, ACCOUNT_UNSOLD, f) !=
             account->funds[f].held_minor)
             return "a payment differs from what it has paid in its account";
+        for (size_t i = 0; i < account->lines_count && settlement->payments[f - 1].has_payer_id; i++) {
+            const struct account_line *line = account->lines[i];
+            if (line->paid[f] > 0 && line->sold && (line->source.traits & FOLIO_TIP) == 0 &&
+                line->payer != account->funds[f].payer && settlement->payments[f - 1].tip_minor == 0 &&
+                account->lines_count < ACCOUNT_SOLD_MAX)
+                return "a payment pays for another payer than its own";
+        }
     }
     const uint64_t due_minor = account_sum (account, ACCOUNT_SOLD, account_due);
     account_settle (account, NULL);
@@ -70,8 +77,9 @@ static const char *check_invoices (struct settlement *settlement)
             invoice.has_credited_by ||
             (uint64_t) invoice.total_minor + open->covered.goodwill_minor != open->covered.total_minor)
             return "a booking's list of open invoices is wrong";
-        if (open->is_outdated || (!has_discount && account_sum (account, ACCOUNT_ON_INVOICE (invoice.number),
-                                                       account_price) != open->covered.total_minor))
+        if (open->is_outdated ||
+            ((!has_discount || invoice.has_payer_id) &&
+                account_sum (account, ACCOUNT_ON_INVOICE (invoice.number), account_price) != open->covered.total_minor))
             return "an open invoice lists something that is not sold";
         if (open->covered.goodwill_minor > open->allowed_minor && settlement->is_stored)
             return "an open invoice deducts more goodwill than its lines have";
@@ -82,12 +90,14 @@ static const char *check_invoices (struct settlement *settlement)
 static const char *check_bill (const struct settlement *settlement, const struct bill *stored, const struct bill *now)
 {
     const struct account_state *account = &settlement->account;
-    bool agrees = stored == NULL ? account->funds_count == 1
-                                 : account->funds_count > 1 && now->price_minor == stored->price_minor &&
-                                       now->owed_minor == stored->owed_minor && now->open == stored->open &&
-                                       bytes_equal (now->currency, stored->currency) &&
-                                       amount_min (stored->given_minor, stored->owed_minor) ==
-                                           account_sum (account, ACCOUNT_SOLD, account_allowed);
+    bool agrees = stored == NULL
+                      ? account->funds_count == 1
+                      : (account->funds_count > 1 || stored->has_written_off_minor) &&
+                            stored->written_off_minor == settlement->written_off_minor &&
+                            now->price_minor == stored->price_minor && now->owed_minor == stored->owed_minor &&
+                            now->open == stored->open && bytes_equal (now->currency, stored->currency) &&
+                            amount_min (stored->given_minor, stored->owed_minor) ==
+                                account_sum (account, ACCOUNT_SOLD, account_allowed);
     return agrees ? NULL : "a bill differs from its booking";
 }
 

@@ -41,10 +41,14 @@ static void read_row (struct settlement *settlement, const struct folio_account 
     account->bill.currency = row->currency;
     account->last_id = row->last_id;
     settlement->goodwill = row->goodwill;
+    settlement->currency = row->currency;
+    for (; account->names_count < row->names_count; account->names_count++)
+        account->names[account->names_count] = row->names[account->names_count];
     for (size_t i = 0; i < row->payments_count; i++)
         funds[i + 1] = settlement_fund (settlement, &row->payments[i]);
     for (size_t i = 0; i < row->lines_count; i++) {
         struct account_line *line = account->lines[account->lines_count++] = &row->lines[i];
+        settlement->written_off_minor += line->written_off_minor;
         arrange (settlement, funds, &line->paid, &line->paid_count);
         arrange (settlement, funds, &line->allowed, &line->allowed_count);
     }
@@ -91,6 +95,25 @@ bool settlement_exists (struct service_call *call, const struct id *about, const
     return service_exists (call, &row) || service_exists (call, &coverage);
 }
 
+size_t settlement_add_goodwill (struct service_call *call, struct folio_booking booking, struct folio *folio)
+{
+    const size_t mark = call->arena->used;
+    size_t work = 0;
+    struct bills bills;
+    const struct bill *bill = bills_exist (call, &folio->bill.about) && bills_load (call, &folio->bill.about, &bills)
+                                  ? bill_of (&bills, &folio->bill.provider)
+                                  : NULL;
+    if (bill != NULL && bill->given_minor > 0) {
+        const struct account_state *account = &settlement_open (call, booking, &bill->provider)->account;
+        for (size_t i = 0; i < account->lines_count; i++)
+            if (account->lines[i]->sold && account->lines[i]->position < folio->count)
+                folio->postings[account->lines[i]->position].allowed_minor += account_allowed (account->lines[i]);
+        work = account->funds_count * account->lines_count;
+    }
+    call->arena->used = mark;
+    return work;
+}
+
 uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
     size_t mark = call->arena->used;
@@ -118,8 +141,9 @@ uint64_t settlement_unpaid (struct service_call *call, const struct invoice *inv
 uint64_t settlement_due (const struct settlement *settlement, size_t position)
 {
     const struct account_state *account = &settlement->account;
+    const struct account_scope lines = ACCOUNT_ON_INVOICE (account->invoices[position].covered.number);
     return has_rows (settlement)
-               ? account_sum (account, ACCOUNT_ON_INVOICE (account->invoices[position].covered.number), account_due)
+               ? account_sum (account, lines, account_due) + account_sum (account, lines, account_written_off)
                : convert_due (account, position);
 }
 
@@ -167,6 +191,8 @@ static void store_bill (struct settlement *settlement)
     bill->owed_minor = account->bill.owed_minor;
     bill->open = account->bill.open;
     bill->given_minor = account_sum (account, ACCOUNT_SOLD, account_allowed);
+    bill->written_off_minor = account_sum (account, ACCOUNT_SOLD, account_written_off);
+    bill->has_written_off_minor = bill->has_written_off_minor || bill->written_off_minor > 0;
     bill->fees_given_minor = 0;
     for (size_t i = 0; i < account->lines_count && !has_rows (settlement); i++)
         if (account->lines[i]->shown.kind == INVOICE_LINE_KIND_FEE)
@@ -188,11 +214,16 @@ static void store_row (const struct settlement *settlement)
         .invoices = invoices,
         .lines = service_alloc (settlement->call, account->lines_count * sizeof *row.lines),
         .has_goodwill = settlement->goodwill.shares_count > 0,
-        .goodwill = settlement->goodwill};
+        .goodwill = settlement->goodwill,
+        .has_names = account->names_count > 0,
+        .names = (struct payer_name *) account->names,
+        .names_count = account->names_count};
     for (; row.payments_count + 1 < account->funds_count; row.payments_count++)
         payments[row.payments_count] = settlement->payments[row.payments_count].payment;
-    for (; row.lines_count < account->lines_count; row.lines_count++)
+    for (; row.lines_count < account->lines_count; row.lines_count++) {
         row.lines[row.lines_count] = *account->lines[row.lines_count];
+        row.lines[row.lines_count].has_written_off_minor = row.lines[row.lines_count].written_off_minor > 0;
+    }
     for (struct invoice_covered *covered = invoices; row.invoices_count < account->invoices_count; covered++) {
         *covered = account->invoices[row.invoices_count++].covered;
         covered->prints_count = 0;
@@ -206,7 +237,7 @@ void account_store (struct settlement *settlement)
     const struct account_state *account = &settlement->account;
     bool is_needed = settlement->is_stored || account->funds_count > 1 || account->invoices_count > 0;
     for (size_t i = 0; i < account->lines_count; i++)
-        is_needed = is_needed || account->lines[i]->payer != ACCOUNT_GUEST;
+        is_needed = is_needed || account->lines[i]->payer != ACCOUNT_GUEST || account->lines[i]->written_off_minor > 0;
     store_bill (settlement);
     if (!settlement->is_stored)
         convert_store (settlement, has_rows (settlement));

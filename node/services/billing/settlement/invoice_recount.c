@@ -56,6 +56,10 @@ static void recount_document (struct service_call *call, struct recount *recount
                         !deleted_has (call->state, &invoice->provider);
     for (size_t i = 0; has_bookings && i < invoice_bookings_count (invoice); i++)
         recount_booking (call, recount, invoice, invoice_about (invoice, i));
+    struct settlement_pool pool;
+    if (has_bookings && invoice->has_bookings &&
+        settlement_pool_open (call, &(struct invoice_ref){invoice->provider, invoice->number}, &pool))
+        recount_drift (recount, "the payer of an invoice has both credit and an amount due", &invoice->about);
 }
 
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)

@@ -33,13 +33,30 @@ static void store_payment (struct settlement *settlement, size_t fund)
         service_store (settlement->call, &key, &payment_type, payment);
 }
 
+static void note_links (const struct settlement *settlement)
+{
+    const struct account_state *account = &settlement->account;
+    struct linked_accounts *linked = settlement->call->linked;
+    bool is_linked = false;
+    for (size_t i = 0; i < account->invoices_count; i++)
+        is_linked = is_linked || account->invoices[i].covered.pooled;
+    for (size_t i = 0; i + 1 < account->funds_count; i++)
+        is_linked = is_linked || (settlement->payments[i].on_bill && payment_refunding (&settlement->payments[i]) > 0);
+    if (!is_linked || linked == NULL || linked->count == sizeof linked->list / sizeof *linked->list)
+        return;
+    linked->list[linked->count].about = account->bill.about;
+    linked->list[linked->count++].provider = account->bill.provider;
+}
+
 static void store (struct settlement *settlement)
 {
     struct service_call *call = settlement->call;
     const struct account_state *account = &settlement->account;
     const bool is_unpaid = account_sum (account, ACCOUNT_SOLD, account_due) > 0;
-    if (!call->is_trial && !settlement->is_frozen)
+    if (!call->is_trial && !settlement->is_frozen) {
         settlement_post_goodwill (settlement);
+        settlement_post_write_off (settlement);
+    }
     for (size_t f = 1; f < account->funds_count; f++)
         store_payment (settlement, f);
     if (!call->is_trial && !settlement->is_frozen)
@@ -48,6 +65,7 @@ static void store (struct settlement *settlement)
         index_unpaid (settlement, account->invoices[i].covered.number, is_unpaid);
     if (!call->damaged)
         account_store (settlement);
+    note_links (settlement);
     if (account->bill.kind == BILL_KIND_ORDER)
         order_inbox_follow_bill (call, &account->bill.about);
 }
@@ -211,6 +229,8 @@ void settlement_follow (
         settlement->booking = after;
         if (call->undo != NULL)
             settlement_restore_lapsed (settlement, call->undo);
+        settlement->account.joins_refunds =
+            call->method != NULL && call->method->number == METHOD_NUMBER_RESERVE_VOID_CHARGE;
         settlement->account.funds[0].brings_tip = call->takes_tip;
         settlement->account.refunding_fund = refunding != NULL ? settlement_fund (settlement, refunding) : 0;
         settlement_close (settlement);

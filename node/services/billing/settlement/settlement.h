@@ -16,6 +16,8 @@ struct settlement {
     struct account_state account;
     struct payment *payments;        /* that of fund f is payments[f - 1] */
     struct posted_goodwill goodwill; /* what the journal has */
+    uint64_t written_off_minor;      /* likewise */
+    struct bytes currency;           /* of that */
     size_t other_invoices;           /* of other providers, if they count towards the same limit */
     bool is_stored;                  /* it has a row, and was not converted from those of cluster version 4 */
     bool is_frozen;                  /* billing.h, invariant 5 */
@@ -31,6 +33,8 @@ struct settlement *settlement_load (
     struct service_call *call, const struct id *about, uint64_t kind, const struct id *provider);
 /* False if the provider has surely never invoiced the booking. */
 bool settlement_exists (struct service_call *call, const struct id *about, const struct id *provider);
+/* Sets the goodwill of the folio's postings. Returns how much work that was, in rows. */
+size_t settlement_add_goodwill (struct service_call *call, struct folio_booking booking, struct folio *folio);
 /* What is unpaid of an open invoice's lines in one of its bookings. */
 uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about);
 /* The same for the invoice at that position in an account that is not stored yet. */
@@ -47,8 +51,11 @@ void account_store (struct settlement *settlement);
 size_t settlement_fund (const struct settlement *settlement, const struct id *payment);
 /* Takes over a payment that the caller has changed, and returns its fund. */
 size_t settlement_update (struct settlement *settlement, const struct payment *payment);
-/* The payer of a separate invoice: the one with that name, or else a new one with that number. */
-uint64_t settlement_payer (const struct settlement *settlement, struct bytes buyer_name, uint64_t number);
+/* The payer with that name, or else `otherwise`. Only a request without an id needs it, and an invoice of an earlier release. */
+uint64_t settlement_payer (const struct settlement *settlement, struct bytes buyer_name, uint64_t otherwise);
+/* Empty for the guest. */
+struct bytes settlement_payer_name (const struct settlement *settlement, uint64_t payer);
+uint64_t settlement_invoice_payer (const struct settlement *settlement, const struct invoice *invoice);
 /* Begins the capture, void or refund that the account has decided. True if that changes the payment. */
 bool settlement_plan_step (struct settlement *settlement, size_t fund);
 
@@ -62,6 +69,26 @@ void settlement_follow (
 /* Issues the credit note for an open invoice. */
 struct invoice settlement_credit (struct service_call *call, const struct invoice *invoice, struct bytes note);
 
+/* ---- settlement_pool.c */
+
+/* Whether the fund's money is captured, and no step holds it. */
+bool settlement_is_movable (const struct settlement *settlement, size_t fund);
+/* The payer's credit in such funds. */
+uint64_t settlement_credit_of (const struct settlement *settlement, uint64_t payer);
+/* How many more payments the booking can have. */
+size_t settlement_payments_left (struct service_call *call, const struct bill *bill);
+
+/* What the payer of an open invoice has and owes in each of its bookings. */
+struct settlement_pool {
+    size_t count;
+    struct pool_booking {
+        struct id about;
+        uint64_t payer, credit_minor, due_minor;
+    } bookings[INVOICE_BOOKINGS_COUNT_MAX];
+};
+/* True if some credit should move. */
+bool settlement_pool_open (struct service_call *call, const struct invoice_ref *ref, struct settlement_pool *pool);
+
 /* ---- settlement_money.c */
 
 /* Records a capture or refund that is done, or a refund that has come back: that one has its refund receipt already. The
@@ -73,6 +100,8 @@ uint64_t settlement_money_moved (
 
 /* Posts the change of the allowances to the journal. Earlier days stay as they were. */
 void settlement_post_goodwill (struct settlement *settlement);
+/* The same for what is written off. */
+void settlement_post_write_off (struct settlement *settlement);
 /* Appends a line for each VAT rate at which the lines with that invoice number have allowances. Returns their sum. */
 uint64_t settlement_list_goodwill (const struct settlement *settlement, uint64_t number, struct invoice *invoice);
 

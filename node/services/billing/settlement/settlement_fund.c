@@ -9,23 +9,39 @@ size_t settlement_fund (const struct settlement *settlement, const struct id *pa
     return fund;
 }
 
-uint64_t settlement_payer (const struct settlement *settlement, struct bytes buyer_name, uint64_t number)
+static struct bytes buyer_of (const struct settlement *settlement, uint64_t number)
 {
-    const struct account_state *account = &settlement->account;
-    for (size_t i = 0, mark = account->arena->used; i < account->lines_count; i++) {
-        const uint64_t payer = account->lines[i]->payer;
-        size_t first = 0;
-        struct invoice invoice;
-        while (account->lines[first]->payer != payer)
-            first++;
-        bool is_same = payer != ACCOUNT_GUEST && first == i &&
-                       invoice_load_part (settlement->call, &account->bill, payer, &invoice) &&
-                       bytes_equal (invoice.buyer_name, buyer_name);
-        account->arena->used = mark;
-        if (is_same)
+    struct service_call *call = settlement->call;
+    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
+    size_t mark = call->arena->used, len = 0;
+    struct invoice invoice;
+    if (number != 0 && invoice_load (call, &(struct invoice_ref){settlement->account.bill.provider, number}, &invoice))
+        memcpy (name, invoice.buyer_name.data, len = invoice.buyer_name.len);
+    call->arena->used = mark;
+    return bytes_of (name, len);
+}
+
+struct bytes settlement_payer_name (const struct settlement *settlement, uint64_t payer)
+{
+    return buyer_of (settlement, account_name_of (&settlement->account, payer));
+}
+
+uint64_t settlement_payer (const struct settlement *settlement, struct bytes buyer_name, uint64_t otherwise)
+{
+    for (uint64_t payer = ACCOUNT_GUEST; account_next_payer (&settlement->account, &payer);)
+        if (bytes_equal (settlement_payer_name (settlement, payer), buyer_name))
             return payer;
-    }
-    return number;
+    return otherwise;
+}
+
+uint64_t settlement_invoice_payer (const struct settlement *settlement, const struct invoice *invoice)
+{
+    if (!invoice->has_payer_id)
+        return invoice->separate ? settlement_payer (settlement, invoice->buyer_name, invoice->number) : ACCOUNT_GUEST;
+    for (size_t i = 1; i < invoice_bookings_count (invoice); i++)
+        if (id_equal (&invoice->bookings[i].about, &settlement->account.bill.about))
+            return invoice->bookings[i].payer_id;
+    return invoice->payer_id;
 }
 
 /* Its invoice may have been reversed before it is captured. */
@@ -33,10 +49,10 @@ static uint64_t payer_of (const struct settlement *settlement, const struct paym
 {
     size_t mark = settlement->call->arena->used;
     struct invoice invoice;
-    uint64_t payer = ACCOUNT_GUEST;
-    if (payment->has_invoice && payment->state == PAY_STATE_AUTHORIZED &&
-        invoice_load_part (settlement->call, &settlement->account.bill, payment->invoice, &invoice) && invoice.separate)
-        payer = settlement_payer (settlement, invoice.buyer_name, payment->invoice);
+    uint64_t payer = payment->payer_id;
+    if (!payment->has_payer_id && payment->has_invoice && payment->state == PAY_STATE_AUTHORIZED &&
+        invoice_load_part (settlement->call, &settlement->account.bill, payment->invoice, &invoice))
+        payer = settlement_invoice_payer (settlement, &invoice);
     settlement->call->arena->used = mark;
     return payer;
 }
@@ -56,7 +72,9 @@ size_t settlement_update (struct settlement *settlement, const struct payment *p
         .payer = payer_of (settlement, payment),
         .invoice = payment->has_invoice ? payment->invoice : 0,
         .tip_minor = payment->tip_minor,
-        .pays_others = !payment->has_invoice && !payment->guest_only,
+        .lines = payment->bill_lines,
+        .lines_count = payment->bill_lines_count,
+        .pays_others = !payment->has_invoice && !payment->has_payer_id && !payment->guest_only,
         .is_advance = payment->advance,
         .brings_tip = payment->tip_minor > 0 && (payment->state == PAY_STATE_CREATED ||
                                                     (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step)),
@@ -109,7 +127,7 @@ bool settlement_plan_step (struct settlement *settlement, size_t f)
         if (payment->has_step) /* what the customer did in this very moment is voided, too */
             payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("nothing is owed any more"));
         payment_begin (call, payment, PAY_STEP_KIND_VOID, payment->amount_minor);
-    } else if (!payment->has_step || payment_credit (payment) > 0) {
+    } else if (payment->has_step ? payment_credit (payment) > 0 : !call->holds_credit) {
         set_refund (call, payment, fund->promised_minor > 0 ? fund->promised_minor : credit);
     }
     payment->queued_minor = amount_less (credit, payment_refunding (payment) > 0 ? payment->step.amount_minor : 0);

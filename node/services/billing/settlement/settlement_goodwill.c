@@ -101,6 +101,22 @@ void settlement_post_goodwill (struct settlement *settlement)
     settlement->goodwill = now;
 }
 
+void settlement_post_write_off (struct settlement *settlement)
+{
+    const uint64_t was = settlement->written_off_minor,
+                   now = account_sum (&settlement->account, ACCOUNT_SOLD, account_written_off);
+    const struct folio_line line = {.kind = FOLIO_LINE_KIND_PAYMENT,
+        .name = BYTES_LITERAL ("Bad debt"),
+        .amount_minor = (int64_t) was - (int64_t) now,
+        .currency = settlement->currency,
+        .reversal = now < was,
+        .has_written_off = true,
+        .written_off = true};
+    if (now != was)
+        journal_money (settlement->call, settlement->booking, &settlement->account.bill, &line, 1, settlement->actor);
+    settlement->written_off_minor = now;
+}
+
 uint64_t settlement_list_goodwill (const struct settlement *settlement, uint64_t number, struct invoice *invoice)
 {
     const struct posted_goodwill all = divide (&settlement->account, ACCOUNT_ON_INVOICE (number), 0);

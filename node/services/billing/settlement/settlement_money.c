@@ -45,7 +45,8 @@ uint64_t settlement_money_moved (
     bool leaves = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt,
          reversal = step->has_receipt || payment->has_reversed_ms;
     bool is_refund = leaves != reversal,
-         by_desk = call->method->number == METHOD_NUMBER_PAY_RESOLVE || payment->has_reversed_ms;
+         by_desk =
+             (call->method != NULL && call->method->number == METHOD_NUMBER_PAY_RESOLVE) || payment->has_reversed_ms;
     struct folio_line line = {.kind = is_refund ? FOLIO_LINE_KIND_REFUND : FOLIO_LINE_KIND_PAYMENT,
         .name = bytes_text (step->by_hand ? JOURNAL_DESK_REFUND : name_of (payment, is_refund)),
         .amount_minor = leaves ? (int64_t) step->amount_minor : -(int64_t) step->amount_minor,
@@ -54,6 +55,13 @@ uint64_t settlement_money_moved (
         .payment = payment->payment,
         .has_tender = step->has_tender,
         .tender = step->tender};
+    if (payment_only_moves (payment, step)) {
+        line.has_moved = line.moved = by_desk = true;
+        line.name = BYTES_LITERAL ("Moved between bookings");
+    } else if (payment->has_first_tender && !step->has_tender) {
+        line.has_tender = true;
+        line.tender = payment->tender;
+    }
     struct bill bill = account->bill;
     bill.currency = payment->currency;
     till_count_step (call, payment, step);

@@ -83,6 +83,8 @@ static void count_at_desk (struct service_call *call, const struct payment *paym
 void till_count_step (struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
     int64_t amount_minor = (int64_t) step->amount_minor;
+    if (payment_only_moves (payment, step))
+        return;
     if (payment->way == PAY_WAY_DESK || step->by_hand)
         count_at_desk (call, payment, step);
     else if (step->has_receipt)
@@ -98,4 +100,16 @@ void till_move_refund_to_card (struct service_call *call, const struct payment *
     count (call, payment,
         (struct till_line){.way = PAY_WAY_DESK, .tender = PAY_TENDER_CASH, .refunded_minor = -(int64_t) amount_minor});
     count (call, payment, (struct till_line){.way = PAY_WAY_CARD, .refunded_minor = (int64_t) amount_minor});
+}
+
+void till_correct (struct service_call *call, const struct payment *payment, uint64_t tender, uint64_t amount_minor)
+{
+    count (call, payment,
+        (struct till_line){.clerk = payment->payer,
+            .way = PAY_WAY_DESK,
+            .tender = amount_max (payment->tender, PAY_TENDER_CASH),
+            .reversed_minor = (int64_t) amount_minor});
+    count (call, payment,
+        (struct till_line){
+            .clerk = payment->payer, .way = PAY_WAY_DESK, .tender = tender, .received_minor = (int64_t) amount_minor});
 }

@@ -10,6 +10,8 @@
 #define MAITRED_NODE_SERVICES_BILLING_TILL_TILL_H
 
 #include "node/services/base/service_call.h"
+#include "node/services/base/amount.h"
+#include "node/services/billing/billing.h"
 #include "schemas/generated/till.h"
 
 /* ---- till.c */
@@ -19,6 +21,8 @@ struct key till_open_key (const struct id *provider, struct bytes currency);
 /* Counts a step that is done. A step that has a receipt already is a refund that has come back. */
 void till_count_step (struct service_call *call, const struct payment *payment, const struct pay_step *step);
 
+/* The payment is about to get that tender. */
+void till_correct (struct service_call *call, const struct payment *payment, uint64_t tender, uint64_t amount_minor);
 /* A card refund that was marked as handed back turns out to have gone to the card. */
 void till_move_refund_to_card (struct service_call *call, const struct payment *payment, uint64_t amount_minor);
 
@@ -26,5 +30,9 @@ void till_move_refund_to_card (struct service_call *call, const struct payment *
 
 service_apply till_close_apply;
 service_apply till_list_read;
+
+/* ---- till_recount.c */
+
+service_recount till_recount;
 
 #endif

@@ -59,7 +59,7 @@ static bool price (struct service_call *call, const struct reservation *old, con
         return false;
     moved->currency = shares->count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
                                         : shares->parts[0].currency;
-    if (bytes_equal (moved->currency, old->currency) || (!old->has_whole && !moved->has_fee_minor))
+    if (bytes_equal (moved->currency, old->currency) || (!old->has_whole && !moved->has_fee_minor && !moved->has_debts))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
         old->has_whole ? "the rest of this booking is in another currency; choose an offer with the same one"

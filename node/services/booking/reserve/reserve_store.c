@@ -22,10 +22,10 @@
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. */
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
-/* The line of an item, which is the longest, has neither the two times and the tip of a charge nor the rule of a tax.
- * With an agreed price, it has no party_minor. */
+/* The line of an item, which is the longest, has neither the two times, number, sum and tip of a charge nor the rule
+ * of a tax. With an agreed price, it has no party_minor. */
 #define IMPOSSIBLE_LINE_BYTES                                                                                          \
-    ((22 + 12 + CITY_TAX_RULE_ENCODED_MAX) *                                                                           \
+    ((22 + 4 + 6 + 12 + CITY_TAX_RULE_ENCODED_MAX) *                                                                   \
         (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
 /* A whole and its parts together have no more rates than the whole alone can have. */
 #define IMPOSSIBLE_RATES (RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_RATES_COUNT_MAX)
@@ -265,6 +265,8 @@ void reserve_enter (
     reserve_stage_follow (reservation);
     if (call->rules >= RULES_5 && folio_crosses_month (reservation))
         reservation->has_by_month = reservation->by_month = true;
+    if (call->rules >= RULES_6 && reservation->has_promotion)
+        reservation->has_discount_by_month = reservation->discount_by_month = true;
     history[count++] = (struct reserve_event){.at_ms = call->time_ms,
         .state = state,
         .actor = *actor,

@@ -44,7 +44,7 @@ struct walk {
     wide covered[STAYS_MAX], listed[STAYS_MAX], discount;
     struct draft *drafts;
     size_t drafts_count;
-    bool differs_from_terms, too_many;
+    bool differs_from_terms, too_many, leaves_no_fee;
 };
 
 static uint64_t to_minor (wide micro)
@@ -298,6 +298,17 @@ static uint64_t own_cover (const struct night_pair *pair, uint64_t fee_micro)
     return amount_max (charge - fee_micro, amount_min (charge, pair->room->own.charge_micro));
 }
 
+/* Whether the room's own charge is lower only because it has got more of a fixed discount. */
+static bool has_more_discount (const struct night_pair *pair)
+{
+    if (pair->commitment == NULL || pair->room == NULL || pair->room->most_micro == pair->room->net_micro)
+        return false;
+    const struct commitment now = commit (pair->room, pair->room->own.charge_micro);
+    return now.price_minor == pair->commitment->price_minor &&
+           now.charge_micro + ROUNDING_MICRO < pair->covered_micro &&
+           pair->covered_micro <= now.charge_micro + now.discount_micro + NIGHT_MICRO;
+}
+
 /* Lowers the fees of a change by the desk: a price that it lowers is no loss, and it can waive the rest. `was_micro` is the
  * night's fee before the change. True if the fee is less than the commitments alone say. */
 static bool forgive (
@@ -305,6 +316,7 @@ static bool forgive (
 {
     enum commitment_waiver waiver = walk->waiver;
     uint64_t full = 0, fee = 0, left = 0;
+    bool is_eased = false;
     for (struct night_pair *pair = pairs; pair < pairs + count; pair++) {
         uint64_t own = pair->commitment != NULL ? night_fee_micro (pair->commitment, pair->room) : 0;
         full += own * pair->quantity;
@@ -315,13 +327,17 @@ static bool forgive (
         left += pair->fee_micro * pair->quantity;
         if (waiver == COMMITMENT_WAIVES_CHANGE) /* a room that is exchanged passes no charge on */
             pair->covered_micro = own_cover (pair, own);
+        if (walk->leaves_no_fee && has_more_discount (pair)) {
+            pair->covered_micro = pair->room->own.charge_micro;
+            is_eased = true;
+        }
     }
     fee = amount_min (amount_min (fee, left), waiver == COMMITMENT_WAIVES_NOTHING  ? UINT64_MAX
                                               : waiver == COMMITMENT_WAIVES_CHANGE ? was_micro
                                                                                    : 0);
     for (size_t i = 0; i < count; i++)
         pairs[i].fee_micro = amount_share (pairs[i].fee_micro, fee, left);
-    return fee < full;
+    return fee < full || is_eased;
 }
 
 static void add_draft (struct walk *walk, struct draft draft)
@@ -512,6 +528,7 @@ bool commitment_follow (struct commitment_change *change, struct reservation *re
     size_t mark = call->arena->used;
     struct walk walk = {.call = call,
         .change = change,
+        .leaves_no_fee = change->waiver != COMMITMENT_WAIVES_NOTHING && fee_of (reservation, &change->provider) == 0,
         .before = night_source_new (change->before),
         .after = night_source_new (change->after),
         .stored = service_alloc (call, count * size),

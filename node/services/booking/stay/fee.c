@@ -138,6 +138,21 @@ uint64_t fee_waive (struct service_call *call, struct reservation *reservation, 
     return waived;
 }
 
+uint64_t fee_waive_unnumbered (
+    struct service_call *call, struct reservation *reservation, const struct id *to, uint64_t most_minor)
+{
+    uint64_t waived = 0;
+    begin_edit (call, reservation, 0);
+    for (size_t i = reservation->fees_count; i-- > 0;) {
+        struct reservation_fee *fee = &reservation->fees[i];
+        if (goes_to (fee, to) && fee->cause == FEE_CAUSE_CHARGE && !fee->has_number)
+            (void) amount_move (&fee->fee_minor, &waived, most_minor - waived);
+    }
+    count_waived (reservation, to, waived);
+    end_edit (reservation);
+    return waived;
+}
+
 void fee_void (struct service_call *call, struct reservation *reservation, size_t at)
 {
     begin_edit (call, reservation, 0);

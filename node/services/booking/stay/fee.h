@@ -58,4 +58,8 @@ bool fee_check_waiver (struct service_call *call, bool is_desk);
 /* The posted charges of providers that have left. They are stored with the fees, and are not shown as such. */
 uint64_t fee_of_charges (const struct reservation *reservation);
 
+/* Lowers the charges that have lost their numbers, and so cannot be voided. Returns by how much. */
+uint64_t fee_waive_unnumbered (
+    struct service_call *call, struct reservation *reservation, const struct id *to, uint64_t most_minor);
+
 #endif

@@ -67,6 +67,26 @@ void stay_discount_restore (const struct commitment_change *waiver, struct reser
         return;
     for (size_t i = 0; i < same.count; i++)
         same.lineage.continues[i] = (uint8_t) (1 + i);
+    const struct reservation was = *booked;
     pricing_discount_lower (call, &same, 0, NULL, booked);
-    (void) stay_discount_lower (waiver, &same, stay_list_open (call, booked), booked);
+    struct stay_list *after = stay_list_open (call, booked);
+    struct commitment_change change = {.before = stay_list_open (call, &was),
+        .after = after,
+        .provider = waiver->provider,
+        .by_desk = true,
+        .waiver = COMMITMENT_WAIVES_ALL};
+    if (!commitment_follow (&change, booked)) {
+        *booked = was;
+        return;
+    }
+    after = stay_discount_lower (&change, &same, after, booked);
+    for (size_t s = 0; s < after->count; s++) { /* a lower price lowers the charges */
+        struct stay_curve most = {0};
+        if (after->stays[s].is_no_show || after->stays[s].price_minor >= change.before->stays[s].price_minor)
+            continue;
+        stay_curve_add_levels (&most, &after->stays[s], 1);
+        stay_set_levels (&after->stays[s], change.covered_minor[s]);
+        (void) stay_limit_levels (&after->stays[s], &most);
+    }
+    stay_list_store (after, booked);
 }

@@ -280,9 +280,8 @@ uint64_t stay_waive (
     left -= fee_waive (call, booked, provider, FEE_CAUSE_CANCELLATION, left);
     uint64_t for_changes = fee_waive (call, booked, provider, FEE_CAUSE_CHANGE, left);
     left -= for_changes;
-    if (most_minor <= MINOR_UNITS_MAX ||
-        left == most_minor) /* "all fees" does not mean posted charges, if there is a fee */
-        left -= fee_waive (call, booked, provider, FEE_CAUSE_CHARGE, left);
+    left -=
+        fee_waive_unnumbered (call, booked, provider, most_minor <= MINOR_UNITS_MAX || left == most_minor ? left : 0);
     if (fee_of (booked, provider) == 0) { /* nights that come back have no fee to drop any more */
         struct commitment_change change = {
             .before = list, .after = list, .provider = *provider, .by_desk = true, .waiver = COMMITMENT_WAIVES_ALL};

@@ -14,13 +14,13 @@ import { useOffers } from "../shared/offers";
 type Entry = Schemas["FolioEntry"];
 type Values = Entry["before"];
 
-function lineText({ kind, name, reversal, amount_minor, currency }: Entry["lines"][number]) {
+function lineText({ kind, name, reversal, moved, written_off, amount_minor, currency }: Entry["lines"][number]) {
   const names: Partial<Record<string, string>> = {
     charge: name,
     fee: t("Fee"),
     goodwill: t("Goodwill"),
-    payment: t("Payment"),
-    refund: t("Refund"),
+    payment: written_off ? t("Written off") : moved ? t("Moved between bookings") : t("Payment"),
+    refund: moved ? t("Moved between bookings") : t("Refund"),
   };
   const text = `${names[kind]} ${money(Math.abs(amount_minor), currency)}`;
   return names[kind] && (reversal ? t("Taken back: {text}", { text }) : text);

@@ -6,6 +6,10 @@ import { Table } from "@/ui/page";
 
 export type BillLine = Schemas["BillLine"];
 
+export type Payer = Schemas["BillPayer"];
+
+export const payerName = ({ name }: Payer) => name ?? t("Guest");
+
 export const lineText = ({ quantity, name, tip }: BillLine) => (tip ? t("Tip") : `${quantity} × ${name}`);
 
 export const BillLines = ({ lines, currency }: { lines: BillLine[]; currency: string }) => (

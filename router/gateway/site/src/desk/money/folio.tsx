@@ -10,6 +10,8 @@ import { BillLines } from "./bill-lines";
 import { Invoices } from "./invoices";
 import { PaymentRow } from "./payment-row";
 import { TakePayment } from "./take-payment";
+import { Transfer, transferChoices } from "./transfer";
+import { WriteOff } from "./write-off";
 import "./folio.css";
 
 /**
@@ -17,14 +19,15 @@ import "./folio.css";
  * There are no `lines` before cluster version 5, and neither are there advances, tips at the desk or refunds of a line.
  */
 export async function readBill(about: string, provider: string) {
-  const { bill, bills, payments, lines } = await read("/v1/bills/{about}", { about, with_lines: true }).catch(
+  const { bill, bills, payments, lines, payers } = await read("/v1/bills/{about}", { about, with_lines: true }).catch(
     (error: unknown) => {
       if (!isRefusal(error, "UPGRADE_PENDING")) throw error;
       return read("/v1/bills/{about}", { about });
     },
   );
   return {
-    lines: lines?.filter(line => line.provider === provider),
+    payers: payers?.filter(payer => payer.provider === provider),
+lines: lines?.filter(line => line.provider === provider),
     bill: bills?.find(one => one.provider === provider) ?? bill,
     payments: payments.filter(payment => payment.provider === provider),
   };
@@ -34,14 +37,16 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
   const provider = useProvider();
   const title = provider.kind === "hotel" && !isOrder ? t("Folio") : t("Bill");
   const [paying, setPaying] = useState(false);
+ const [moving, setMoving] = useState(false);
   const query = useQuery(() => readBill(about, provider.id), [about, provider.id]);
   return (
     <section class="card stack" aria-label={title}>
       <h2>{title}</h2>
       <Loaded query={query}>
-        {({ bill, payments, lines }) => {
+        {({ bill, payments, lines, payers }) => {
           const { currency, due_minor: due = 0, credit_minor: credit = 0, refunding_minor: refunding = 0 } = bill;
-          const row = (name: string, minor: number, classes?: string) => (
+          const choices = payers ? transferChoices(bill, payers, payments) : [];
+const row = (name: string, minor: number, classes?: string) => (
             <>
               <dt class={classes}>{name}</dt>
               <dd class={classes}>{money(minor, currency)}</dd>
@@ -55,11 +60,12 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
                 {row(t("Paid"), bill.paid_minor)}
                 {refunding > credit && row(t("Refund pending"), credit - refunding)}
                 {credit > 0 && row(t("Credit ## of a guest"), -credit)}
-                {bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
+                {bill.written_off_minor ? row(t("Written off"), -bill.written_off_minor) : null}
+{bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
                 {bill.deposit_due_minor ? row(t("Deposit due"), bill.deposit_due_minor) : null}
                 {row(t("Balance ## of a booking"), due, "folio-total")}
               </dl>
-              {lines?.some(line => line.payer) && <BillLines lines={lines} currency={currency} />}
+              {lines?.some(line => line.payer ?? line.debt) && <BillLines lines={lines} currency={currency} />}
               <div class="row no-print">
                 {due > 0 && (
                   <button class="primary" onClick={() => setPaying(true)}>
@@ -69,7 +75,10 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
                 {due === 0 && bill.open && lines && (
                   <button onClick={() => setPaying(true)}>{t("Take an advance or a tip")}</button>
                 )}
-                {payments.some(payment => payment.captured_minor > 0) && (
+                {choices.length > 0 && <button onClick={() => setMoving(true)}>{t("Move money")}</button>}
+ {!bill.open && payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} />)}
+ {payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} undo />)}
+ {payments.some(payment => payment.captured_minor > 0) && (
                   <a class="button" href={`/receipts/${about}`}>
                     {t("Receipts")}
                   </a>
@@ -78,16 +87,17 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
               {payments.length > 0 && (
                 <ul class="plain-list folio-list" aria-label={t("Payments")}>
                   {payments.map(payment => (
-                    <PaymentRow key={payment.id} payment={payment} lines={lines} />
+                    <PaymentRow key={payment.id} payment={payment} lines={lines} hasPayers={payers !== undefined} />
                   ))}
                 </ul>
               )}
               <Invoices about={about} canIssue={bill.owed_minor > 0} />
-              {paying && (
+              {moving && <Transfer bill={bill} choices={choices} onClose={() => setMoving(false)} />}
+{paying && (
                 <TakePayment
                   bill={bill}
                   hasLines={lines !== undefined}
-                  isHold={isHold}
+                  isHold={isHold} lines={lines}
                   onClose={() => setPaying(false)}
                 />
               )}

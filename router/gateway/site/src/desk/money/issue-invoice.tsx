@@ -12,15 +12,15 @@ import { useDebounced } from "@/lib/timers";
 import { ErrorMessage, Form } from "@/ui/action";
 import { CountryField } from "@/ui/country-field";
 import { Dialog } from "@/ui/dialog";
-import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, MoneyField, NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Linked } from "@/ui/linked";
 import { Table } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { readBookings } from "../shared/bookings";
-import { percent } from "./methods";
+import { methodName, percent } from "./methods";
+import { useOtherBookings, type OtherBooking as Further } from "./other-bookings";
 
 type Invoice = Schemas["Invoice"];
-type Further = { id: string; text: string };
+type Shares = Record<number, number | undefined>;
 
 const MATCHES_MAX = 53; // all dates of a series
 
@@ -33,21 +33,9 @@ function FurtherBookings({
   value: Further[];
   onChange: (all: Further[]) => void;
 }) {
-  const { id: provider, zone } = useProvider();
   const [text, setText] = useState("");
-  const find = useDebounced(text.trim(), 200);
-  const query = useQuery(
-    async () => (find.length < 2 ? [] : readBookings(provider, { find }, MATCHES_MAX + value.length + 2)),
-    [find, value.length],
-    { keepPrevious: true },
-  );
-  const found = (query.data ?? [])
-    .filter(({ id }) => id !== about && !value.some(one => one.id === id))
-    .toSorted((a, b) => (a.from ?? "").localeCompare(b.from ?? ""))
-    .map(({ id, name, reference, from }) => ({
-      id,
-      text: dotted(name, from && formatShortDay(from, zone), reference),
-    }));
+  const query = useOtherBookings(text, MATCHES_MAX + value.length + 2);
+  const found = (query.data ?? []).filter(({ id }) => id !== about && !value.some(one => one.id === id));
   return (
     <div class="stack tight">
       <TextField
@@ -167,13 +155,16 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
     (replaces?.bookings ?? []).filter(one => one.about !== about).map(one => ({ id: one.about, text: one.reference })),
   );
   const [omitted, setOmitted] = useState<number[]>([]);
-  const [rate, setRate] = useState<number | undefined>(undefined);
+  const [parts, setParts] = useState<Shares>({});
+ const [whose, setWhose] = useState<Record<string, string>>({});
+const [rate, setRate] = useState<number | undefined>(undefined);
   const [feeRate, setFeeRate] = useState<number | undefined>(undefined);
   const [ticked, setTicked] = useState(replaces?.separate);
   const texts: Partial<typeof draft> = Object.fromEntries(Object.entries(draft).filter(([, text]) => text?.trim()));
   const separate = ticked ?? texts.buyer_name !== undefined;
 
-  // A preview asks only whether the buyer has a name and an address, so that typing them does not renew it.
+  // The name decides whose money is unclear. Of the address, a preview asks only whether there is one.
+ const name = useDebounced(texts.buyer_name ?? "-", 300);
   const fee_tax_rate = feeRate && Math.round(feeRate * 100);
   const sale = {
     about,
@@ -182,19 +173,17 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
     also: further.length > 0 ? further.map(({ id }) => id) : undefined,
   };
   const whole = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "-" }), [sale]).data;
-  const lines =
-    omitted.length > 0
-      ? choicesOf(whole)
-          .map(({ position }) => position)
-          .filter(one => !omitted.includes(one))
-      : undefined;
+  const taken = choicesOf(whole).filter(({ position }) => !omitted.includes(position));
+  const shares = taken.flatMap(({ position: line }) => (parts[line] ? [{ line, amount_minor: parts[line] }] : []));
+  const lines = omitted.length + shares.length > 0
+      ? taken.map(({ position }) => position) : undefined;
   const choice = {
     ...sale,
     lines,
-    separate: separate || undefined,
+    separate: separate || undefined, shares: shares.length > 0 ? shares : undefined,
     exchange_millionths: rate ? Math.round(rate * 1e6) : undefined,
   };
-  const asked = { ...choice, buyer_name: "-", buyer_address: texts.buyer_address && "-" };
+  const asked = { ...choice, buyer_name: name, buyer_address: texts.buyer_address && "-" };
   const preview = useQuery(
     async () => (lines?.length === 0 ? undefined : ask("/v1/invoices/preview", {}, asked)),
     [asked],
@@ -202,18 +191,25 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   );
   const invoice = preview.error === undefined ? preview.data : undefined;
 
+  const unclear = invoice?.unclear_payments;
+  const payments = unclear?.map(({ payment }) => payment).filter(payment => whose[payment] === "buyer");
+  const isReady = invoice && !preview.loading && name === (texts.buyer_name ?? "-") && !unclear?.some(({ payment }) => !whose[payment]);
+  const hasPayers = whole?.payer_id !== undefined;
   const issue = async () => {
     const issued = await write(
       "post",
       "/v1/invoices",
       {},
-      { ...choice, ...texts, expected_total_minor: invoice?.total_minor },
+      { ...choice, ...texts, payments, ask_first: hasPayers || undefined, expected_total_minor: invoice?.total_minor },
     );
     toast(t("Invoice {number} is issued.", { number: invoiceLabel(issued) }));
     onClose();
   };
   const changeBookings = (all: Further[]) => {
-    if (all.length < further.length) setOmitted([]); // the positions have shifted
+    if (all.length < further.length) {
+ setOmitted([]); // the positions have shifted
+ setParts({});
+}
     setFurther(all);
   };
   const submit = invoice
@@ -222,7 +218,7 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   const tag = (draft.language ?? invoice?.language ?? "en").slice(0, 2).toLowerCase();
   return (
     <Dialog title={t("New invoice")} onClose={onClose} wide>
-      <Form onSubmit={issue} submit={submit} disabled={!invoice || preview.loading}>
+      <Form onSubmit={issue} submit={submit} disabled={!isReady}>
         <div class="columns">
           <TextField
             label={t("Company or name")}
@@ -259,12 +255,27 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
           )}
         </div>
         {whole && <Lines whole={whole} chosen={invoice} omitted={omitted} onChange={setOmitted} />}
+        {hasPayers && (
+          <details class="stack tight">
+            <summary>{t("Invoice only a part of a line")}</summary>
+            {taken.map(line => (
+              <MoneyField key={line.position} label={t("Part of {line}", { line: dotted(line.name, line.reference) })} currency={whole.currency}
+                value={parts[line.position]} onChange={part => setParts({ ...parts, [line.position]: part })} />
+            ))}
+          </details>
+        )}
         <Checkbox
           label={t("The buyer pays separately")}
           hint={t("What the guest pays counts for the rest of the booking first.")}
           value={separate}
           onChange={setTicked}
         />
+        {invoice?.unclear_payments?.map(one => (
+          <RadioGroup<string> key={one.payment}
+            label={t("Whose money is {payment}?", { payment: dotted(money(one.amount_minor, invoice.currency), methodName(one), formatShortDay(one.created_at, provider.zone)) })}
+            options={[["buyer", t("This buyer's: it pays this invoice")], ["other", t("Somebody else's: it pays their own lines, or goes back")]]}
+            value={whose[one.payment] ?? ""} onChange={answer => setWhose({ ...whose, [one.payment]: answer })} />
+        ))}
         {isRefusal(preview.error) && !provider.address ? (
           <p class="notice warning">
             <Linked

@@ -13,6 +13,7 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { lineText, type BillLine } from "./bill-lines";
 import { methodName, needsAttention, type Payment } from "./methods";
+import { Mistake } from "./mistake";
 
 const stateNames = (): Partial<Record<Payment["state"], string>> => ({
   created: t("In progress"),
@@ -58,7 +59,7 @@ function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
       { amount_minor: amount, bill_line: number || undefined },
     );
     onClose(); // if the next write fails, the folio still asks for the money to be handed back
-    if (payment.way === "desk" && step) await resolve(id, step.number, true, inCash);
+    if (payment.way === "desk" && !payment.on_bill && step) await resolve(id, step.number, true, inCash);
     toast(
       payment.way === "desk"
         ? t("The refund of {amount} is recorded.", { amount: money(amount, currency) })
@@ -95,8 +96,7 @@ function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
           <Checkbox label={t("Hand back in cash")} value={inCash} onChange={setInCash} />
         )}
         <p>
-          {payment.way === "desk"
-            ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
+          {payment.way === "desk" && !payment.on_bill ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
             : t("The amount goes back the way it was paid.")}{" "}
           {t(
             "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued is replaced by one that shows the refund.",
@@ -180,9 +180,11 @@ function Reversals({ payment: { reversals = [], currency } }: { payment: Payment
   });
 }
 
-export function PaymentRow({ payment, lines }: Props) {
+export function PaymentRow({ payment, lines, hasPayers = false }: Props & { hasPayers?: boolean }) {
   const { zone } = useProvider();
   const [refunding, setRefunding] = useState(false);
+ const [correcting, setCorrecting] = useState(false);
+ const moved = payment.moved_minor ?? 0;
   const { id, currency, state, step, captured_minor: captured, refunded_minor: refunded } = payment;
   const amount = money(captured || payment.amount_minor, currency);
   const cancel = async () => {
@@ -192,15 +194,6 @@ export function PaymentRow({ payment, lines }: Props) {
       danger: true,
     };
     if (await confirm(question)) await write("post", "/v1/payments/{id}/cancel", { id });
-  };
-  const reverse = async () => {
-    const question = {
-      title: t("Take back the payment of {amount}?", { amount }),
-      text: t("Do this only if you never received the money. The amount is then due again."),
-      button: t("Take it back"),
-      danger: true,
-    };
-    if (await confirm(question)) await write("post", "/v1/payments/{id}/reverse", { id });
   };
   const canVoid = state === "action_required" || (state === "authorized" && !step);
   return (
@@ -213,9 +206,10 @@ export function PaymentRow({ payment, lines }: Props) {
             {formatShortDay(payment.created_at, zone)}, {formatClock(payment.created_at, zone)}
             {payment.tip_minor ? ` · ${t("Tip")} ${money(payment.tip_minor, currency)}` : null}
             {payment.reversed_at && ` · ${t("entered by mistake, and taken back")}`}
-            {refunded > 0 &&
+            {moved > 0 && ` · ${t("{amount} moved", { amount: money(moved, currency) })}`}
+{refunded > moved &&
               !payment.reversed_at &&
-              ` · ${t("{amount} refunded", { amount: money(refunded, currency) })}`}
+              ` · ${t("{amount} refunded", { amount: money(refunded - moved, currency) })}`}
             {step?.kind === "refund" && !needsAttention(payment) && ` · ${t("a refund is on its way")}`}
           </small>
         </span>
@@ -227,10 +221,8 @@ export function PaymentRow({ payment, lines }: Props) {
             {t("Refund ## verb")}
           </button>
         )}
-        {payment.way === "desk" && state === "captured" && captured > refunded && (
-          <ActionButton class="small no-print" onClick={reverse}>
-            {t("Entered by mistake")}
-          </ActionButton>
+        {payment.way === "desk" && state === "captured" && (hasPayers && !payment.moved_from ? !payment.reversed_at : captured > refunded) && (
+          <button class="small no-print" onClick={() => setCorrecting(true)}>{t("Entered by mistake")}</button>
         )}
         {canVoid && (
           <ActionButton class="small no-print" onClick={cancel}>
@@ -240,7 +232,8 @@ export function PaymentRow({ payment, lines }: Props) {
       </div>
       <Reversals payment={payment} />
       {needsAttention(payment) && <Attention payment={payment} lines={lines} />}
-      {refunding && <Refund payment={payment} lines={lines} onClose={() => setRefunding(false)} />}
+      {correcting && <Mistake payment={payment} amount={amount} hasPayers={hasPayers} onClose={() => setCorrecting(false)} />}
+{refunding && <Refund payment={payment} lines={lines} onClose={() => setRefunding(false)} />}
     </li>
   );
 }

@@ -9,6 +9,7 @@ import { Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, RadioGroup, useDraft } from "@/ui/fields";
 import { explain, InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { lineText, type BillLine } from "./bill-lines";
 
 const phrases = {
   cash: (amount: string) => t("Record {amount} in cash", { amount }),
@@ -29,13 +30,14 @@ type Draft = {
 export function TakePayment({
   bill,
   isHold = false,
-  hasLines = false,
+  hasLines = false, lines = [],
   onClose,
 }: {
   bill: Schemas["Bill"];
   isHold?: boolean;
   /** See readBill. */
   hasLines?: boolean;
+ lines?: BillLine[];
   onClose: () => void;
 }) {
   const provider = useProvider();
@@ -47,7 +49,16 @@ export function TakePayment({
     forAll: false,
     confirms: true,
   });
-  const due = draft.forAll ? total : total - others;
+  const [numbers, setNumbers] = useState<number[]>([]);
+  const unpaid = lines.filter(line => line.payer_id !== undefined && line.due_minor > 0);
+  const dueOf = (chosen: number[]) =>
+    chosen.length > 0 ? unpaid.reduce((sum, line) => sum + (chosen.includes(line.number) ? line.due_minor : 0), 0) : draft.forAll ? total : total - others;
+  const choose = ({ number, payer_id }: BillLine, on: boolean) => {
+    const chosen = unpaid.filter(line => line.payer_id === payer_id && (line.number === number ? on : numbers.includes(line.number))).map(line => line.number);
+    setNumbers(chosen);
+    bind("amount").onChange(dueOf(chosen));
+  };
+  const due = dueOf(numbers);
   const [isAdvance] = useState(due === 0); // if somebody else takes the balance meanwhile, this must not become one
   const isCash = draft.method === "cash";
   const tip = draft.tip ?? 0;
@@ -70,7 +81,7 @@ export function TakePayment({
         tip_minor: tip || undefined,
         tip_only: amount === 0,
         advance: amount > due,
-        guest_only: !draft.forAll,
+        guest_only: !draft.forAll, bill_lines: numbers.length > 0 ? numbers : undefined,
       }),
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
@@ -91,7 +102,15 @@ export function TakePayment({
           required
           {...bind("amount")}
         />
-        {others > 0 && (
+        {(unpaid.length > 1 || unpaid.some(line => line.payer)) && (
+          <details class="stack tight">
+            <summary>{t("Pay only some lines")}</summary>
+            {unpaid.map(line => (
+              <Checkbox key={line.number} label={`${lineText(line)} (${money(line.due_minor, currency)})`} hint={line.payer} value={numbers.includes(line.number)} onChange={on => choose(line, on)} />
+            ))}
+          </details>
+        )}
+        {others > 0 && numbers.length === 0 && (
           <Checkbox
             label={t("Also pay the {amount} that others owe", { amount: money(others, currency) })}
             {...bind("forAll")}

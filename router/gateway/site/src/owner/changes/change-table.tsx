@@ -83,10 +83,15 @@ function What({
 }
 
 function Amounts({
-  change: { kind, reference = "", name, currency, before_minor = 0, after_minor = 0 },
+  change: { kind, call = "", reference = "", name, currency, before_minor = 0, after_minor = 0 },
 }: {
   change: Change;
 }) {
+  const calls: Partial<Record<string, string>> = {
+    "pay.Correct": t("Corrected a payment's method for {reference}", { reference }),
+    "pay.Transfer": t("Moved money out of {reference}", { reference }),
+    "pay.WriteOff": t("Wrote off a debt of {reference}", { reference }),
+  };
   const titles: Partial<Record<Change["kind"], string>> = {
     lowered_bill: t("Lowered the bill of {reference}", { reference }),
     reversed_payment: t("Took back a payment for {reference}", { reference }),
@@ -95,7 +100,7 @@ function Amounts({
   };
   return (
     <>
-      <strong>{titles[kind]}</strong>
+      <strong>{calls[call] ?? titles[kind]}</strong>
       <div>{name}</div>
       <div>{`${money(before_minor, currency)} → ${money(after_minor, currency)}`}</div>
     </>

@@ -97,7 +97,7 @@ function PaymentDialog({ order, onClose }: Pick<Props, "order" | "onClose">) {
   const query = useQuery(() => readBill(order.id, order.provider), [order.id]);
   return (
     <Loaded query={query}>
-      {({ bill, lines }) => <TakePayment bill={bill} hasLines={lines !== undefined} onClose={onClose} />}
+      {({ bill, lines }) => <TakePayment bill={bill} lines={lines} hasLines={lines !== undefined} onClose={onClose} />}
     </Loaded>
   );
 }

@@ -1,0 +1,76 @@
+/* Each shift adds up, and all shifts together have what the provider's payments have brought in. */
+#include "node/services/billing/till/till.h"
+
+#include "node/services/base/deleted/deleted.h"
+#include "node/services/base/rows.h"
+
+struct takings {
+    int64_t amount_minor;
+    uint64_t since_ms;
+    bool is_wrong;
+};
+
+static void add_shifts (struct service_call *call, struct key prefix, struct takings *takings)
+{
+    struct till_shift shift;
+    struct key at = prefix;
+    for (size_t mark = call->arena->used;
+         rows_next (call->state, prefix, &at) && service_load (call, &at, &till_shift_type, &shift);
+         call->arena->used = mark) {
+        int64_t cash_minor = 0;
+        for (size_t i = 0; i < shift.lines_count; i++) {
+            const struct till_line *line = &shift.lines[i];
+            takings->is_wrong |=
+                line->amount_minor != line->received_minor - line->refunded_minor - line->reversed_minor;
+            takings->amount_minor += line->amount_minor;
+            cash_minor += line->tender == PAY_TENDER_CASH ? line->amount_minor : 0;
+        }
+        takings->is_wrong |=
+            cash_minor != shift.cash_minor || shift.expected_minor != (int64_t) shift.float_minor + cash_minor;
+        takings->since_ms = amount_min (takings->since_ms, shift.opened_ms);
+    }
+}
+
+static int64_t brought_in (const struct payment *payment)
+{
+    const bool is_imported = payment->tender == PAY_TENDER_IMPORTED;
+    if (payment->state == PAY_STATE_AUTHORIZED)
+        return payment->way == PAY_WAY_DESK && !is_imported ? (int64_t) payment->amount_minor : 0;
+    return (is_imported || payment->has_moved_from ? 0 : (int64_t) payment->captured_minor) -
+           (int64_t) (payment->refunded_minor + payment->debt_minor - payment->moved_minor);
+}
+
+/* Tills began with cluster version 4, and a reversal does not say how much of an imported payment it has taken. */
+static bool is_comparable (const struct payment *payment, uint64_t since_ms)
+{
+    for (size_t i = 0; i < payment->steps_count && payment->tender != PAY_TENDER_IMPORTED && !payment->has_moved_from;
+         i++)
+        if (payment->steps[i].due_ms < since_ms && (payment->way == PAY_WAY_DESK || payment->steps[i].has_receipt))
+            return false;
+    return payment->tender != PAY_TENDER_IMPORTED || payment->refunded_minor == 0;
+}
+
+static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
+{
+    const struct key prefix = key_entity (TABLE_PAYMENT_OF, provider);
+    struct takings takings = {.since_ms = UINT64_MAX};
+    bool compares = !deleted_has (call->state, provider);
+    struct key at = prefix;
+    add_shifts (call, key_entity (TABLE_TILL_OPEN, provider), &takings);
+    add_shifts (call, key_entity (TABLE_TILL_CLOSED, provider), &takings);
+    for (size_t mark = call->arena->used; compares && rows_next (call->state, prefix, &at); call->arena->used = mark) {
+        const struct id id = rows_last_id (&at);
+        struct payment payment;
+        if (!payment_load (call, &id, &payment) || !id_equal (&payment.provider, provider))
+            continue;
+        compares = is_comparable (&payment, takings.since_ms);
+        takings.amount_minor -= brought_in (&payment);
+    }
+    if (takings.is_wrong || (compares && takings.amount_minor != 0))
+        recount_drift (recount, "a till differs from its payments", provider);
+}
+
+void till_recount (struct service_call *call, struct recount *recount)
+{
+    recount_each (call, recount, TABLE_PROVIDER, recount_provider);
+}

@@ -1,0 +1,288 @@
+/* Whose money it is: payers, transfers between bookings, corrections and bad debts. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "node/services/base/amount.h"
+#include "schemas/generated/till.h"
+#include "test/support/account_rig.h"
+
+#define FIRM(name) SET (buyer_name, BYTES_LITERAL (name)), SET (separate, true)
+#define LIST(field, type, ...)                                                                                         \
+    SET (field, ((type[]){__VA_ARGS__})), .field##_count = sizeof ((type[]){__VA_ARGS__}) / sizeof (type)
+
+/* At 110.00 a night. */
+static struct id stay_of (uint64_t nights)
+{
+    w->now_ms++;
+    return book (&alice, &twin, today + 10, nights);
+}
+
+static void change_to (struct id stay, uint64_t nights)
+{
+    const struct reserve_item item = world_item (&twin, today + 10, nights, 1);
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+}
+
+/* Soup at 7.00 and wine at 21.00. */
+static struct id dinner (void)
+{
+    const struct id order = world_id (w);
+    DO (ORDER_PLACE, order_place, .order = order, .provider = hotel,
+        .lines = (struct order_line[]){{soup, 1}, {wine, 1}}, .lines_count = 2);
+    DO (ORDER_ADVANCE, order_advance, .order = order, .event = ORDER_EVENT_KIND_ACCEPT);
+    return order;
+}
+
+static struct id by_card (struct id about)
+{
+    const struct id payment = world_id (w);
+    assert_int_equal (
+        CALL (&alice, PAY_CREATE, pay_create, .payment = payment, .about = about, .way = PAY_WAY_CARD), STATUS_OK);
+    return capture (payment);
+}
+
+static int64_t cash (void)
+{
+    struct till_list_reply reply;
+    ask (METHOD_NUMBER_TILL_LIST, &(struct till_list_request){hotel}, &reply);
+    return reply.shifts_count > 0 ? reply.shifts->cash_minor : 0;
+}
+
+static int64_t posted (enum posting_kind kind, uint64_t first_day, uint64_t last_day)
+{
+    struct report_lines_reply reply;
+    int64_t sum = 0;
+    for (uint64_t day = first_day; day <= last_day; day++) {
+        ask (METHOD_NUMBER_REPORT_LINES, &(struct report_lines_request){hotel, day, day}, &reply);
+        for (size_t i = 0; i < reply.lines_count; i++)
+            sum += reply.lines[i].kind == kind ? reply.lines[i].amount_minor : 0;
+    }
+    return sum;
+}
+
+static void expect_bill (struct id about, uint64_t guests_due, uint64_t others_due, uint64_t refunding)
+{
+    const struct bill now = bill (about);
+    assert_int_equal (now.due_minor - now.separate_due_minor, guests_due);
+    assert_int_equal (now.separate_due_minor, others_due);
+    assert_int_equal (now.refunding_minor, refunding);
+}
+
+static void test_payers__the_desk_says_whose_earlier_money_was (void **state)
+{
+    (void) state;
+    for (size_t is_firms = 0; is_firms < 2; is_firms++) {
+        struct id stay = stay_of (3), payment = PAY (stay, SET (amount_minor, 9000));
+        charge (stay, "Minibar", 2000);
+        assert_int_equal (
+            CALL (&desk, INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), SET (ask_first, true)),
+            STATUS_FAILED_PRECONDITION);
+        DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), LIST (lines, uint64_t, 1),
+            SET (payments, &payment), .payments_count = is_firms);
+        expect_bill (stay, is_firms ? 2000 : 0, is_firms ? 24000 : 33000, is_firms ? 0 : 7000);
+    }
+}
+
+static void test_payers__a_guests_refund_is_no_goodwill_for_the_firm (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1), payment = by_card (stay);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+    DO (PAY_REFUND, pay_refund, .payment = payment);
+    expect_bill (stay, 0, 11000, 11000);
+}
+
+static void test_payers__a_corrected_name_keeps_the_payer (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (3);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme Ldt"));
+    (void) PAY (stay, SET (payer_id, 1), SET (amount_minor, 44000), SET (advance, true));
+    change_to (stay, 4);
+    DO (INVOICE_CREDIT, invoice_credit, .provider = hotel, .number = 1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme Ltd"));
+    assert_int_equal (invoice (3).payer_id, 1);
+    expect_bill (stay, 0, 0, 0);
+}
+
+static void test_payers__a_diner_pays_for_one_dish_and_gets_change (void **state)
+{
+    (void) state;
+    const struct id order = dinner (), payment = PAY (order, LIST (bill_lines, uint64_t, 2), SET (amount_minor, 5000));
+    struct pay_receipts_reply reply;
+    ask (METHOD_NUMBER_PAY_RECEIPTS, &(struct pay_receipts_request){payment}, &reply);
+    assert_int_equal (reply.receipts->lines_count, 1);
+    assert_int_equal (reply.receipts->lines->tax_rate, 1900);
+    assert_int_equal (cash (), 2100);
+}
+
+static void test_payers__two_payers_share_a_line (void **state)
+{
+    (void) state;
+    const struct id halved = stay_of (3), by_nights = stay_of (3);
+    DO (INVOICE_CREATE, invoice_create, .about = halved, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (amount_minor, 16500)}));
+    DO (INVOICE_CREATE, invoice_create, .about = by_nights, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (quantity, 2)}));
+    expect_bill (halved, 16500, 16500, 0);
+    expect_bill (by_nights, 11000, 22000, 0);
+    change_to (halved, 2);
+    change_to (by_nights, 2);
+    expect_bill (halved, 11000, 11000, 0);
+    expect_bill (by_nights, 0, 22000, 0);
+}
+
+static void test_payers__a_collective_invoice_pools_its_payers_credit (void **state)
+{
+    (void) state;
+    struct id first = stay_of (1), second = stay_of (2);
+    (void) PAY (first, SET (amount_minor, 15000), SET (advance, true));
+    DO (INVOICE_CREATE, invoice_create, .about = first, SET (buyer_name, BYTES_LITERAL ("Ann")), SET (also, &second),
+        .also_count = 1);
+    assert_int_equal (invoice (1).due_minor, 18000);
+    const struct id mistake = PAY (first, SET (amount_minor, 20000), SET (advance, true));
+    expect_bill (first, 0, 0, 2000);
+    expect_bill (second, 0, 0, 0);
+    assert_int_equal (cash (), 35000);
+ DO (PAY_REVERSE, pay_cancel, mistake);
+ expect_bill (first, 0, 0, 0);
+ expect_bill (second, 18000, 0, 0);
+}
+
+static void test_payers__a_dinner_on_the_rooms_bill_is_sold_once (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1), order = dinner ();
+    struct report_takings_reply takings;
+    DO (PAY_TRANSFER, pay_transfer, .about = stay, .target = order, SET (source, TRANSFER_SOURCE_BILL));
+    expect_bill (stay, 13800, 0, 0);
+    DO (ORDER_STRIKE, order_strike, .order = order, .line = 1);
+    expect_bill (order, 0, 0, 0);
+    (void) PAY (stay);
+    assert_int_equal (cash (), 13100);
+    assert_int_equal (posted (POSTING_KIND_CHARGE, today, today), 0);
+    assert_int_equal (posted (POSTING_KIND_IMPORTED, today, today), 0);
+    ask (METHOD_NUMBER_REPORT_TAKINGS, &(struct report_takings_request){hotel, today, today}, &takings);
+    assert_int_equal (takings.totals->captured_minor, 13100);
+}
+
+static void test_payers__a_dispute_reaches_money_that_has_moved (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (1), second = stay_of (1), payment = by_card (first);
+    struct pay_get_reply got;
+    DO (PAY_TRANSFER, pay_transfer, .about = first, .target = second, SET (payment, payment));
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = first);
+    for (int is_won = 0; is_won < 2; is_won++) {
+        ask (METHOD_NUMBER_PAY_GET, &(struct pay_get_request){payment}, &got);
+        assert_int_equal (CALL (&admin, PAY_RECONCILE, pay_reconcile, payment, got.payment.version,
+                              REVERSAL_KIND_DISPUTE, BYTES_LITERAL ("dp_1"), 11000, SET (returned, is_won)),
+            STATUS_OK);
+        expect_bill (first, is_won ? 0 : 11000, 0, 0);
+    }
+    expect_bill (second, 0, 0, 0);
+}
+
+static void test_payers__a_real_refund_outlasts_a_correction_and_a_reversal (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (3), payment = PAY (stay);
+    change_to (stay, 2);
+    assert_int_equal (hand_back (payment), 11000);
+    w->now_ms += 86400000;
+    DO (PAY_CORRECT, pay_correct, payment, PAY_TENDER_TERMINAL);
+    expect_bill (stay, 0, 0, 0);
+    assert_int_equal (cash (), -11000);
+    DO (PAY_REVERSE, pay_cancel, payment);
+    expect_bill (stay, 33000, 0, 0);
+    assert_int_equal (cash (), -11000);
+    assert_int_equal (posted (POSTING_KIND_CASH, today, today), -22000);
+    assert_int_equal (posted (POSTING_KIND_TERMINAL, today, today + 1), 0);
+}
+
+static void test_payers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1);
+    DO (PAY_WRITE_OFF, pay_write_off, .about = stay);
+    expect_bill (stay, 0, 0, 0);
+    assert_int_equal (posted (POSTING_KIND_ITEM, today, today + 10), 11000);
+    (void) PAY (stay, SET (amount_minor, 4000));
+    assert_int_equal (bill (stay).written_off_minor, 7000);
+    DO (PAY_WRITE_OFF, pay_write_off, .about = stay, SET (undo, true));
+    expect_bill (stay, 7000, 0, 0);
+}
+
+static void test_payers__a_voided_charge_goes_back_in_one_refund (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (3);
+    charge (stay, "Minibar", 1230);
+    const struct id first = PAY (stay, SET (amount_minor, 9000)), second = PAY (stay);
+    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
+    assert_int_equal (amount_max (step_of (first).amount_minor, step_of (second).amount_minor), 1230);
+}
+
+static void test_payers__a_refunded_meal_leaves_the_sales (void **state)
+{
+    (void) state;
+    struct report_sales_reply sales;
+    const struct id payment = PAY (dinner ());
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (bill_line, 2));
+    ask (METHOD_NUMBER_REPORT_SALES, &(struct report_sales_request){hotel, today, today}, &sales);
+    assert_int_equal (sales.totals->amount_minor, 700);
+    assert_int_equal (sales.totals->tax_minor, 46);
+}
+
+static void test_payers__a_waiver_gives_the_discount_back_to_the_cancellation_charges (void **state)
+{
+    (void) state;
+    patch_offer ((struct patch_offer_request){.offer = twin,
+        .has_terms = true,
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 50})}});
+    assert_int_equal (
+        CALL (&admin, CATALOG_PUT_PROMOTION, put_promotion, .provider = hotel, .code = BYTES_LITERAL ("FORTY"),
+            .discount = {SET (amount_minor, 4000), SET (currency, bill (stay_of (1)).currency)}),
+        STATUS_OK);
+    for (int is_later = 0; is_later < 2; is_later++) {
+        const struct id stay = world_id (w);
+        struct reserve_item item = world_item (&twin, today + 10, 4, 1);
+        assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
+                              .items = &item, .items_count = 1, SET (promotion_code, BYTES_LITERAL ("FORTY"))),
+            STATUS_OK);
+        item.count = 2;
+        DO (RESERVE_MOVE, reserve_move, .reservation = stay, .items = &item, .items_count = 1,
+            SET (waive_fee, !is_later));
+        if (is_later)
+            DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay);
+        expect_bill (stay, 18000, 0, 0);
+        DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+        expect_bill (stay, 9000, 0, 0);
+    }
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (test_payers__the_desk_says_whose_earlier_money_was),
+        TEST (test_payers__a_guests_refund_is_no_goodwill_for_the_firm),
+        TEST (test_payers__a_corrected_name_keeps_the_payer),
+        TEST (test_payers__a_diner_pays_for_one_dish_and_gets_change),
+        TEST (test_payers__two_payers_share_a_line),
+        TEST (test_payers__a_collective_invoice_pools_its_payers_credit),
+        TEST (test_payers__a_dinner_on_the_rooms_bill_is_sold_once),
+        TEST (test_payers__a_dispute_reaches_money_that_has_moved),
+        TEST (test_payers__a_real_refund_outlasts_a_correction_and_a_reversal),
+        TEST (test_payers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid),
+        TEST (test_payers__a_voided_charge_goes_back_in_one_refund),
+        TEST (test_payers__a_refunded_meal_leaves_the_sales),
+        TEST (test_payers__a_waiver_gives_the_discount_back_to_the_cancellation_charges),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
