@@ -369,19 +369,37 @@ static void linked (struct flow *flow)
     claim_for_answer (flow, flow->alias.kind, flow->alias.kind == ALIAS_KIND_EMAIL ? link_claimed : identity_claimed);
 }
 
+static flow_step link_if_free;
+
 static void registration_announced (struct flow *flow)
 {
     flow->written = false; /* an entry without its account has no effect */
-    flow_pass (flow, linked);
+    flow->conflicts += flow->refused;
+    if (flow->refused)
+        resolve (flow, link_if_free);
+    else
+        flow_pass (flow, linked);
 }
 
-static void announce_registration (struct flow *flow, struct bytes login)
+static void announce_registration (struct flow *flow)
 {
-    flow->user = auth_user_id (login);
     struct put_alias_request request = entry_request (flow);
-    request.has_link = false;
     request.has_is_first = request.is_first = true;
-    flow_ask (flow, METHOD_NUMBER_AUTH_PUT_ALIAS, &request, "STALE_VERSION", registration_announced);
+    request.has_link_holder = flow->alias.entry.has_link_holder;
+    request.link_holder = flow->alias.entry.link_holder;
+    flow_ask (flow, METHOD_NUMBER_AUTH_PUT_ALIAS, &request, flow->conflicts < CONFLICTS_MAX ? "STALE_VERSION" : NULL,
+        registration_announced);
+}
+
+static void take_link (struct flow *flow, struct bytes login)
+{
+    const struct bar_link_request bar = {
+        flow->alias.entry.link_holder, bytes_of (flow->alias.link, sizeof flow->alias.link)};
+    flow->user = auth_user_id (login);
+    if (flow->alias.entry.has_link_holder && !id_equal (&bar.user, &flow->user))
+        flow_ask (flow, METHOD_NUMBER_AUTH_BAR_LINK, &bar, NULL, announce_registration);
+    else
+        announce_registration (flow);
 }
 
 static void link_if_free (struct flow *flow)
@@ -396,7 +414,7 @@ static void link_if_free (struct flow *flow)
             "this link was used already; ask for another one", 0);
     else if (flow->call->method->number == METHOD_NUMBER_AUTH_REGISTER && flow->alias.has_link && is_login &&
              !flow->alias.is_held)
-        announce_registration (flow, login);
+        take_link (flow, login);
     else if (flow->alias.kind == ALIAS_KIND_EMAIL)
         flow_pass (flow, linked);
     else
@@ -417,9 +435,7 @@ static void link_email (struct flow *flow, struct bytes login, const struct prov
     flow->alias.kind = ALIAS_KIND_EMAIL;
     flow->alias.claimant = login;
     (void) alias_digest_email (address->email, flow->alias.digest);
-    flow->alias.has_link = flow->calls->core->rules >= RULES_6 &&
-                           sodium_hex2bin (flow->alias.link, sizeof flow->alias.link,
-                               (const char *) address->proof.data, address->proof.len, NULL, NULL, NULL) == 0;
+    flow->alias.has_link = flow->calls->core->rules >= RULES_6 && alias_link_name (address->proof, flow->alias.link);
     if (identity_email_verify (flow->calls->identity, address->email, address->proof, clock_wall_ms ()))
         resolve (flow, link_if_free);
     else

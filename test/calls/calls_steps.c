@@ -186,8 +186,9 @@ static const struct calls_person *draw_caller (
         if (id_equal (&user, &world->people[i].principal.id))
             return &world->people[i];
     }
-    if (calls_name_in (call->method->name, "catalog.HandOverLink auth.FindAlias auth.PutAlias auth.GetAliases "
-                                           "auth.RegisterIdentity auth.LinkIdentity auth.OpenSession auth.QueueMail"))
+    if (calls_name_in (call->method->name,
+            "catalog.HandOverLink auth.FindAlias auth.PutAlias auth.GetAliases auth.BarLink "
+            "auth.RegisterIdentity auth.LinkIdentity auth.OpenSession auth.QueueMail"))
         return &calls_node;
     if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
         return &world->people[calls_below (world, OPERATOR + 1)];

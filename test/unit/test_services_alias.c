@@ -78,6 +78,33 @@ static enum status call (uint32_t method, const void *request, struct bytes prep
     return world_call_as (w, method, &node, &id, request, prepared);
 }
 
+static enum status register_by_link (const char *login)
+{
+    struct register_request request = {.login = bytes_text (login),
+        .password = AUTH_NO_SECRET,
+        .has_address = true,
+        .address = {
+            BYTES_LITERAL ("ida@example.com"), BYTES_LITERAL ("101010101010101010101010101010101010101010101010")}};
+    return call (METHOD_NUMBER_AUTH_REGISTER, &request, BYTES_LITERAL (HASH));
+}
+
+static enum status bar (const char *login)
+{
+    uint8_t link[LINK_NAME_LEN_MAX];
+    memset (link, 0x10, sizeof link);
+    return world_call (w, METHOD_NUMBER_AUTH_BAR_LINK, &node,
+        &(struct bar_link_request){auth_user_id (bytes_text (login)), bytes_of (link, sizeof link)});
+}
+
+static void test_services_alias__a_registration_is_barred_or_has_used_its_link (void **state)
+{
+    (void) state;
+    assert_int_equal (bar ("late"), STATUS_OK);
+    assert_int_equal (register_by_link ("ida"), STATUS_OK);
+    assert_reason (register_by_link ("late"), "EMAIL_TAKEN");
+    assert_reason (bar ("ida"), "EMAIL_TAKEN");
+}
+
 static struct external_identity identity (const char *subject)
 {
     return (struct external_identity){BYTES_LITERAL ("https://id.example.com"), bytes_text (subject)};
@@ -424,6 +451,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (one_claim_wins_and_a_user_has_one_entry),
+        TEST (a_registration_is_barred_or_has_used_its_link),
         TEST (an_interrupted_registration_resumes_only_for_its_identity),
         TEST (an_identity_sets_only_the_first_password),
         TEST (a_reset_by_an_unconfirmed_address_removes_the_identity),

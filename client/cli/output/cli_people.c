@@ -38,6 +38,8 @@ static bool write_meaning (FILE *out, const char *name, const json_t *value)
     }
     if (strcmp (name, "roles") != 0)
         return false;
+    if (number == 0)
+        fputs ("none", out);
     const char *between = "";
     for (size_t i = 0; i < role_enum.count; i++) {
         if (((uint64_t) number & role_enum.values[i].value) == 0)

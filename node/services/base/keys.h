@@ -88,7 +88,7 @@ enum table {
     TABLE_ALIAS = 130,           /* digest                       alias-entry; the system shard's */
     TABLE_ALIAS_OF,              /* user, kind u8                the digest; the system shard's */
     TABLE_SAVED_BOOKINGS,        /* user                         saved-bookings */
-    TABLE_USED_LINK,             /* expiry u64, signature        empty; the system shard's */
+    TABLE_USED_LINK,             /* expiry u64, signature        its holder: see auth_link.c */
     TABLE_FORMER_PROVIDER,       /* reservation, provider        empty: it has left, with a copy of the conversation */
     TABLE_ENDED_TOKENS = 72,     /* user, session or key         ended-tokens; the system shard's */
     TABLE_SIGNUP = 73,           /* (nothing)                    signup-settings; these three: system shard */

@@ -95,6 +95,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_GET_OPTIONS] = {.read = auth_get_options_read, .anonymous = true},
     [METHOD_NUMBER_AUTH_FIND_ALIAS] = {.read = alias_find_read},
     [METHOD_NUMBER_AUTH_PUT_ALIAS] = {.apply = alias_put_apply},
+    [METHOD_NUMBER_AUTH_BAR_LINK] = {.apply = auth_bar_link_apply},
     [METHOD_NUMBER_AUTH_GET_ALIASES] = {.read = alias_get_read},
     [METHOD_NUMBER_AUTH_REGISTER_IDENTITY] = {.apply = auth_register_identity_apply},
     [METHOD_NUMBER_AUTH_LINK_IDENTITY] = {.apply = auth_link_identity_apply, .prepare = auth_password_prepare},

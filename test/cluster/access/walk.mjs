@@ -178,6 +178,7 @@ const walk = [
   ["auth.OpenSession", "", () => ({ login: logins.d, identity })],
   ["auth.FindAlias", "", () => ({ alias: `hex:${random (32)}` })],
   ["auth.PutAlias", "", () => ({ user: ids.d, kind: "email" })],
+  ["auth.BarLink", "", () => ({ user: ids.d, link: `hex:${random (24)}` })],
   ["auth.GetAliases", "", () => ({ user: ids.d })],
   ["auth.SaveBooking", "d", () => ({ user: ids.d, booking: hotel })],
   ["auth.ListSavedBookings", "d", () => ({ user: ids.d })],

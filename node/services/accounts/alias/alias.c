@@ -5,7 +5,6 @@
 #include "node/services/base/rows.h"
 
 #define CLOCKS_AGREE_MS 60000
-#define LINK_KEPT_MS 86400000 /* beyond its expiry, which each node judges by its own clock */
 
 static struct key entry_key (struct bytes digest)
 {
@@ -41,32 +40,14 @@ static void drop (struct service_call *call, const struct alias_entry *entry)
     service_remove (call, &owner);
 }
 
-static struct key link_key (struct bytes link)
-{
-    struct key key = key_table (TABLE_USED_LINK);
-    key_bytes (&key, link);
-    return key;
-}
-
-/* It removes expired links faster than it adds new ones. */
-static void use_link (struct service_call *call, struct bytes link)
-{
-    struct key key = link_key (link), at = {.len = 0};
-    for (int removed = 0; removed < 2 && rows_next (call->state, key_table (TABLE_USED_LINK), &at) &&
-                          bytes_get_u64 (at.b + 1) + LINK_KEPT_MS < call->time_ms;
-         removed++)
-        service_remove (call, &at);
-    service_mark (call, &key);
-}
-
 void alias_find_read (struct service_call *call)
 {
     const struct find_alias_request *request = call->request;
     if (!auth_is_node (call))
         return;
     struct alias_entry entry = load (call, request->alias);
-    const struct key link = link_key (request->link);
-    entry.has_link_used = entry.link_used = request->has_link && service_exists (call, &link);
+    entry.has_link_holder = request->has_link && auth_link_load (call, request->link, &entry.link_holder);
+    entry.has_link_used = entry.link_used = entry.has_link_holder && id_is_zero (&entry.link_holder);
     service_reply_ok (call, &alias_entry_type, &entry);
 }
 
@@ -77,9 +58,18 @@ void alias_put_apply (struct service_call *call)
         return;
     struct alias_entry before = request->has_alias ? load (call, request->alias) : (struct alias_entry){0};
     const struct key owner = owner_key (&(struct alias_entry){.user = request->user, .kind = request->kind});
-    if (before.version != request->version || (request->is_first && service_exists (call, &owner))) {
+    struct id holder = {0};
+    const bool has_holder = request->is_first && request->has_link && auth_link_load (call, request->link, &holder);
+    if (before.version != request->version || has_holder != request->has_link_holder ||
+        !id_equal (&holder, &request->link_holder)) {
         service_refuse (call, STATUS_ABORTED, "STALE_VERSION",
             "the address or identity was claimed at the same moment; try again", NULL);
+        return;
+    }
+    if (request->has_link)
+        auth_link_store (call, request->link, request->is_first ? &request->user : &(struct id){0});
+    if (request->is_first && service_exists (call, &owner)) {
+        service_reply_ok (call, &empty_type, &(struct empty){0});
         return;
     }
     struct alias_entry entry = {.user = request->user,
@@ -89,8 +79,7 @@ void alias_put_apply (struct service_call *call)
     if (before.version != 0)
         drop (call, &before);
     drop (call, &entry);
-    if (request->has_link)
-        use_link (call, request->link);
+
     if (request->has_alias) {
         struct key key = entry_key (request->alias);
         service_store (call, &key, &alias_entry_type, &entry);

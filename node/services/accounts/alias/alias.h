@@ -16,6 +16,8 @@
  *   3. A user has at most one entry of each kind. TABLE_ALIAS_OF names it.
  *   4. Only nodes read the directory.
  *   5. A claim uses up its mailed link. TABLE_USED_LINK has the link until it has expired, and nothing of its address.
+ *   6. One registration at a time holds a link. The next one first bars it in its own shard, which fails if it has
+ *      made its account. So a link makes one account, wherever a node stops.
  */
 #ifndef MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_H
 #define MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_H

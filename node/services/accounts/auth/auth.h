@@ -243,4 +243,13 @@ service_apply auth_list_api_keys_read;
 
 service_recount auth_recount;
 
+/* ---- auth_link.c */
+
+/* False if nobody has touched the link. Once it is used, its holder is all zeros. */
+bool auth_link_load (struct service_call *call, struct bytes link, struct id *holder);
+void auth_link_store (struct service_call *call, struct bytes link, const struct id *holder);
+/* Notes that the login registers with this proof. False after refusing. */
+bool auth_link_register (struct service_call *call, struct bytes proof, struct bytes normalised);
+service_apply auth_bar_link_apply;
+
 #endif

@@ -35,16 +35,21 @@ static bool login_is_free (struct service_call *call, struct bytes normalised, c
     return false;
 }
 
+static bool may_register (struct service_call *call, struct bytes normalised)
+{
+    struct user_record before;
+    const struct id user =
+        auth_user_id_after (normalised, auth_load_deleted (call, normalised, &before) ? before.users_before + 1 : 0);
+    return login_is_free (call, normalised, &user);
+}
+
 void auth_register_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
 {
     const struct register_request *request = call->request;
     struct bytes normalised;
     if (!auth_normalise (call, request->login, &normalised))
         return;
-    struct user_record before;
-    uint64_t users_before = auth_load_deleted (call, normalised, &before) ? before.users_before + 1 : 0;
-    struct id user = auth_user_id_after (normalised, users_before);
-    if (!login_is_free (call, normalised, &user))
+    if (!may_register (call, normalised))
         return; /* before any hashing: a name that is taken stays taken */
     struct register_request logged = *request;
     logged.password = AUTH_NO_SECRET;
@@ -84,6 +89,7 @@ void auth_register_apply (struct service_call *call)
     struct bytes normalised;
     struct user_record user;
     if (!auth_normalise (call, request->login, &normalised) || !auth_read_hash (call, call->prepared) ||
+        !may_register (call, normalised) || !auth_link_register (call, request->address.proof, normalised) ||
         !auth_new_user (call, normalised, &user))
         return;
     user.hash = call->prepared;

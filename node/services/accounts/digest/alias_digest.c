@@ -1,6 +1,7 @@
 #include "node/services/accounts/digest/alias_digest.h"
 
 #include <sodium/crypto_hash_sha256.h>
+#include <sodium/utils.h>
 
 #include "schemas/runtime/assert.h"
 
@@ -50,4 +51,10 @@ bool alias_looks_like_email (struct bytes text)
         if (text.data[i] == '@' && !is_blank (text.data[i - 1]) && !is_blank (text.data[i + 1]))
             return true;
     return false;
+}
+
+bool alias_link_name (struct bytes proof, uint8_t out[LINK_NAME_LEN_MAX])
+{
+    return proof.len == 2 * (size_t) LINK_NAME_LEN_MAX &&
+           sodium_hex2bin (out, LINK_NAME_LEN_MAX, (const char *) proof.data, proof.len, NULL, NULL, NULL) == 0;
 }

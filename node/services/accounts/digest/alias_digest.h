@@ -19,4 +19,7 @@ bool alias_same_email (struct bytes one, struct bytes other);
 /* Whether the text has an "@" within a word. */
 bool alias_looks_like_email (struct bytes text);
 
+/* False if the text is no proof of an address. */
+bool alias_link_name (struct bytes proof, uint8_t out[LINK_NAME_LEN_MAX]);
+
 #endif
