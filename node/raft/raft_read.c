@@ -80,7 +80,8 @@ void raft_read_confirm (struct raft *raft, struct raft_effects *effects)
 static bool answers (const struct raft *raft, const struct raft_peer *peer)
 {
     /* The speed of a follower that acknowledges no entry is not known. */
-    bool is_stuck = peer->timed_index != 0 && raft->now_ms > peer->timed_ms + raft->options.election_min_ms;
+    bool is_stuck = peer->state != RAFT_PEER_REPLICATE ||
+                    (peer->timed_index != 0 && raft->now_ms > peer->timed_ms + raft->options.election_min_ms);
     return raft_peer_counts (peer) && !peer->link_down && !is_stuck &&
            raft->now_ms < peer->heard_ms + 2 * (uint64_t) (peer->pulses ? RAFT_PULSE_MS : raft->options.heartbeat_ms);
 }

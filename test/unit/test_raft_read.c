@@ -297,9 +297,28 @@ static void test_raft_read__does_not_ask_who_acknowledges_no_entry (void **state
     rig_close (&rig);
 }
 
+static void test_raft_read__a_new_leader_does_not_ask_who_stores_nothing (void **state)
+{
+    (void) state;
+    struct rig rig;
+    rig_open (&rig, 3);
+    rig_elect (&rig);
+    rig_sync (&rig);
+    rig_ack (&rig, 3, 1);
+    answer_round (&rig, 2, 0);
+    rig_turn (&rig);
+    rig_reset (&rig);
+    ask (&rig, 41);
+    rig_turn (&rig);
+    assert_non_null (rig_now (&rig, RAFT_HEARTBEAT, 3));
+    assert_null (rig_now (&rig, RAFT_HEARTBEAT, 2));
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_raft_read__a_new_leader_does_not_ask_who_stores_nothing),
         cmocka_unit_test (test_raft_read__two_logs_without_later_entries_show_that_a_follower_is_current),
         cmocka_unit_test (test_raft_read__waits_for_a_round_of_the_quorum),
         cmocka_unit_test (test_raft_read__asks_who_answers),
