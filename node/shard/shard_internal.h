@@ -281,6 +281,7 @@ struct shard {
     uint64_t ready_index;      /* no-op of the present leadership */
     uint64_t leader_since_ms;
     uint64_t outdone_since_ms; /* since when another voter is clearly better; 0: none is */
+    uint32_t far_end; /* the node to which the preferred voter last had a broken link, during this leadership */
     uint64_t balance_next_ms, balance_after_ms;
     uint64_t balance_tried_ms;   /* 0: never */
     uint64_t housekeeping_index; /* in flight; 0: none */

@@ -3,6 +3,7 @@
 
 #define BETTER_FOR_MS 3000
 #define KEEPS_UP_ENTRIES 64
+#define LINK_KNOWN_MS 8000 /* after a node is back, its broken links are reported within this time */
 
 static const struct leadership_node *node_of (const struct shard *self, const struct raft_member *member)
 {
@@ -100,6 +101,19 @@ static void return_to_preferred (struct shard *self, const struct leadership_cho
     self->balance_next_ms = self->now_ms + self->balance_after_ms;
 }
 
+/* A link to a silent node does not count as broken, but is not known to work either. */
+static void await_broken_link (struct shard *self)
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    for (const struct raft_member *member = members->members; member < members->members + members->count; member++) {
+        const struct leadership_node *node = node_of (self, member);
+        if (member->rank == 0 && node->far_end != 0)
+            self->far_end = node->far_end;
+        if (member->node == self->far_end && node->is_silent)
+            self->balance_next_ms = self->now_ms + LINK_KNOWN_MS;
+    }
+}
+
 static void reconsider (struct shard *self, bool is_unable, bool may_return)
 {
     struct leadership_candidate candidates[RAFT_MEMBERS_MAX];
@@ -127,6 +141,8 @@ void shard_leadership_step (struct shard *self)
     raft_sync_time_set (self->raft, has_trouble ? majority_sync_ms (self) : 0);
     if (self->status.role != RAFT_LEADER || self->status.transferring)
         return;
+    if (has_trouble || self->far_end != 0)
+        await_broken_link (self);
     bool is_unable = self->withdrawn || shard_fitness (self) != RAFT_FIT;
     bool may_return = self->view != NULL && self->now_ms >= self->balance_next_ms && shard_ready (self);
     if (has_trouble || is_unable || may_return || self->outdone_since_ms != 0)
@@ -135,6 +151,7 @@ void shard_leadership_step (struct shard *self)
 
 void shard_leadership_gained (struct shard *self)
 {
+    self->far_end = 0;
     bool came_back =
         self->balance_tried_ms != 0 && self->now_ms < self->balance_tried_ms + self->balance_after_ms + BALANCE_BACK_MS;
     if (!came_back)
