@@ -127,6 +127,8 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
     for (size_t i = 0; i < CALLS_PEOPLE && world->edit_request != NULL; i++) {
         if (calls_name_in (world->people[i].name, "ann bob guest"))
             privacy_check_person (world, &world->people[i]);
+        else if (world->people[i].principal.kind == PRINCIPAL_KIND_USER && world->people[i].principal.roles != 0)
+            privacy_check_export (world, &world->people[i]);
         if (world->people[i].principal.kind == PRINCIPAL_KIND_GUEST)
             privacy_check_bookings (world, &world->people[i]);
     }

@@ -17,4 +17,7 @@ void privacy_check_person (struct calls_world *world, const struct calls_person 
 /* The person has written only in their reservations and orders, which are erased one by one. */
 void privacy_check_bookings (struct calls_world *world, const struct calls_person *person);
 
+/* For the staff, whose texts belong to their business: the export must come to its end. */
+void privacy_check_export (struct calls_world *world, const struct calls_person *person);
+
 #endif

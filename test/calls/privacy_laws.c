@@ -200,6 +200,14 @@ static void export_person (struct calls_shard *shard, const struct calls_person 
     }
 }
 
+void privacy_check_export (struct calls_world *world, const struct calls_person *person)
+{
+    const struct calls_savepoint saved = begin_check (world);
+    for (size_t i = 0; i <= CALLS_SHARDS; i++)
+        export_person (&world->shards[i], person, person->principal.id);
+    calls_roll_back (world, saved);
+}
+
 void privacy_check_person (struct calls_world *world, const struct calls_person *person)
 {
     const struct calls_savepoint saved = begin_check (world);

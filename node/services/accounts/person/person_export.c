@@ -244,7 +244,12 @@ static enum service_row payment_row (struct service_call *call, void *argument, 
     size_t before = call->arena->used;
     struct export_row *row = next_row (export);
     row->has_payment = payment_load (call, id, &row->payment) && payment_is_of_person (&row->payment, &export->person);
-    return moved (export, id, row->has_payment && take (call, export, EXPORT_WHAT_PAYMENT, before));
+    if (!row->has_payment) { /* they have only entered it at the desk */
+        call->arena->used = before;
+        (void) moved (export, id, true);
+        return SERVICE_ROW_SKIPPED;
+    }
+    return moved (export, id, take (call, export, EXPORT_WHAT_PAYMENT, before));
 }
 
 struct entries {
