@@ -150,7 +150,8 @@ static bool takes_over (
                reserve_item_end (&input->old_items[old->item]) == input->old_items[continues - 1].first);
 }
 
-/* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise. */
+/* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise.
+ * What the rooms cannot take because of their limits stays with the same extras, on whichever item. */
 static void skip_added (struct priced *priced, const struct pricing_input *input)
 {
     const struct priced old = old_shares (priced->call, input);
@@ -160,7 +161,8 @@ static void skip_added (struct priced *priced, const struct pricing_input *input
         bool had_share = priced->limits != NULL && is_room (line);
         for (size_t k = 0; k < old.count && !had_share; k++)
             had_share = !old.skipped[k] &&
-                        (keeps (input, line->item, old.lines[k].item) || takes_over (input, line, &old.lines[k])) &&
+                        (priced->limits != NULL || keeps (input, line->item, old.lines[k].item) ||
+                            takes_over (input, line, &old.lines[k])) &&
                         (is_room (line) || bytes_equal (old.lines[k].code, line->code));
         priced->skipped[i] = !had_share;
     }

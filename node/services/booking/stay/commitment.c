@@ -182,11 +182,16 @@ struct commitments {
     size_t count;
 };
 
+static void fit_discount (struct commitment *commitment)
+{
+    commitment->discount_micro = amount_min (
+        commitment->discount_micro, amount_less (commitment->price_minor * NIGHT_MICRO, commitment->charge_micro));
+}
+
 static void add (struct commitments *all, struct commitment commitment, const struct night_pair *pair)
 {
     commitment.quantity = pair->quantity;
-    commitment.discount_micro = amount_min (
-        commitment.discount_micro, amount_less (commitment.price_minor * NIGHT_MICRO, commitment.charge_micro));
+    fit_discount (&commitment);
     all->fees_micro[all->count] = night_fee_micro (&commitment, commitment.detached ? NULL : pair->room);
     all->list[all->count++] = commitment;
 }
@@ -213,6 +218,7 @@ static void add_raised (struct commitments *all, const struct night_pair *pair, 
     struct commitment higher = *old, anew = commit (pair->room, old->charge_micro - fee + by_micro);
     higher.charge_micro += by_micro;
     higher.discount_micro = amount_share (old->discount_micro, higher.charge_micro, old->charge_micro);
+    fit_discount (&higher);
     /* Where the charge rises because the discount has gone to other nights, their sum stays. */
     anew.discount_micro = amount_max (
         anew.discount_micro, amount_less (old->discount_micro - remainder_of (pair, fee).discount_micro, by_micro));

@@ -245,14 +245,16 @@ static size_t match (
     return made;
 }
 
-/* Up to what a room stands for the charges of others. */
-enum ceiling { CEILING_CHARGE, CEILING_NET_PRICE, CEILING_PRICE, CEILINGS };
+/* Up to what a room stands for the charges of others. One with an agreed price comes later, because the desk may have
+ * left its charge below its terms. */
+enum ceiling { CEILING_LISTED_CHARGE, CEILING_CHARGE, CEILING_NET_PRICE, CEILING_PRICE, CEILINGS };
 
 static uint64_t spare_of (const struct night_pair *pair, enum ceiling ceiling)
 {
     if (pair->room == NULL)
         return 0;
-    const uint64_t ceilings[CEILINGS] = {pair->room->own.charge_micro, pair->room->net_micro, pair->room->most_micro};
+    const uint64_t ceilings[CEILINGS] = {pair->room->agreed ? 0 : pair->room->own.charge_micro,
+        pair->room->own.charge_micro, pair->room->net_micro, pair->room->most_micro};
     return amount_less (ceilings[ceiling], pair->covered_micro);
 }
 
