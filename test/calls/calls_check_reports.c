@@ -31,8 +31,6 @@ struct checking {
     struct fact *facts;
     size_t count;
     bool too_large; /* some amounts are beyond what a report adds up */
-    /* Refunded lines of orders with a delivery fee. The fee keeps its VAT, so each may get a minor unit of rounding. */
-    int64_t roundings;
 };
 
 static uint64_t local_day (const struct checking *checking, uint64_t time_s)
@@ -225,6 +223,27 @@ static void note_parties (struct checking *checking, const void *record)
     }
 }
 
+/* A delivery fee keeps the VAT that it had in the whole order. The first refunded dish at its rate gets the difference. */
+static void note_rounding (struct checking *checking, const struct order *order, const struct invoice_line *fee,
+    const struct fact *dishes, const int64_t *rest)
+{
+    struct fact fact = {0};
+    int64_t was = 0, now = 0;
+    for (size_t i = order->lines_count; i-- > 0;) {
+        const struct order_line *line = &order->lines[i];
+        if (dishes[i].tax_rate != fee->tax_rate)
+            continue;
+        was += (int64_t) (line->unit_price_minor * line->quantity - line->discount_minor);
+        now += rest[i];
+        fact = line->refunded > 0 ? dishes[i] : fact;
+    }
+    fact.amounts[3] = tax_in (now + fee->amount_minor, fee->tax_rate) - tax_in (now, fee->tax_rate) -
+                      tax_in (was + fee->amount_minor, fee->tax_rate) + tax_in (was, fee->tax_rate);
+    fact.tax_rate = 0;
+    if (fact.day != 0 && fact.amounts[3] != 0)
+        note (checking, fact);
+}
+
 static void note_order (struct checking *checking, const void *record)
 {
     const struct order *order = record;
@@ -236,7 +255,8 @@ static void note_order (struct checking *checking, const void *record)
         return;
     checking->too_large = checking->too_large || order->total_minor > MINOR_UNITS_MAX;
     uint64_t day = order->has_day ? order->day : local_day (checking, order->created_ms / 1000);
-    struct fact sold[ORDER_LINES_COUNT_MAX];
+    struct fact sold[ORDER_LINES_COUNT_MAX], whole[ORDER_LINES_COUNT_MAX];
+    int64_t rest[ORDER_LINES_COUNT_MAX];
     struct folio folio;
     const uint64_t *given = goodwill_of (checking, (struct folio_booking){.order = order}, &folio);
     size_t count = 0;
@@ -252,7 +272,8 @@ static void note_order (struct checking *checking, const void *record)
                          given_on (given, &folio, INVOICE_LINE_KIND_ITEM, count),
                 before = 0;
         bool first = true;
-        checking->roundings += line->refunded > 0 && order->delivery_minor > 0;
+        whole[i] = (struct fact){.day = day, .offer = line->offer, .currency = order->currency, .tax_rate = rate};
+        rest[i] = left > 0 ? amount : 0;
         if (left == 0)
             continue;
         for (size_t k = 0; k < count; k++) {
@@ -265,6 +286,12 @@ static void note_order (struct checking *checking, const void *record)
             .amounts = {first, (int64_t) left, amount, tax_in (before + amount, rate) - tax_in (before, rate)}};
         note (checking, sold[count]);
         sold[count++].tax_rate = rate;
+    }
+    for (size_t i = 0; i < folio.count && !checking->too_large; i++) {
+        struct invoice_line fee = folio.postings[i].line;
+        fee.amount_minor -= (int64_t) given[i];
+        if (fee.kind == INVOICE_LINE_KIND_DELIVERY)
+            note_rounding (checking, order, &fee, whole, rest);
     }
     if (!checking->by_offer && !checking->too_large && order->delivery_minor + order->tip_minor > 0)
         note (checking,
@@ -374,9 +401,7 @@ static void compare_rows (const struct checking *checking, const struct kind *ki
                 expected[m] += fact->amounts[m];
         for (size_t m = 0; m < MEASURES; m++) {
             const int64_t *reported_amount = field_of (list->type, row, kind->measures[m]);
-            bool is_tax = reported_amount != NULL && strcmp (kind->measures[m], "tax_minor") == 0;
-            if (imaxabs (expected[m] - (reported_amount != NULL ? *reported_amount : 0)) >
-                (is_tax ? checking->roundings : 0)) {
+            if (expected[m] != (reported_amount != NULL ? *reported_amount : 0)) {
                 fprintf (stderr, "%s is %" PRId64 ", not %" PRId64 "\n", kind->measures[m],
                     reported_amount != NULL ? *reported_amount : 0, expected[m]);
                 calls_fail ("a row of a report differs from its recomputation", &checking->provider->provider);

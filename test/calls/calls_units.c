@@ -1,5 +1,7 @@
 /* Named units in the generator: requests that name real ones, and the invariants about who has which unit. */
 #include "schemas/generated/units.h"
+#include "node/services/base/item.h"
+#include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
 
 #define ROWS_MAX 512
@@ -200,21 +202,51 @@ static bool is_used (const struct uses *uses, const struct use *use, const struc
     return false;
 }
 
-/* Whether another offer takes the unit as a resource. Its bookings are not among the uses of units. */
-static bool is_resource (struct calls_world *world, const struct offer *offer, const struct unit *unit)
+/* In seconds. A day's margin stands for time zones and buffers. */
+static bool is_near (const struct offer *offer, uint64_t begin, uint64_t end, const struct use *seconds)
 {
-    struct key key = key_entity (TABLE_RESOURCE_USERS, &offer->provider);
-    struct bytes row;
-    if (!state_get (&calls_shard_of (world, &offer->provider)->rows, key_of (&key), &row))
+    const uint64_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+    return begin * bucket_s < seconds->end + ZONE_DAY_S && seconds->begin < end * bucket_s + ZONE_DAY_S;
+}
+
+static bool is_busy (struct calls_shard *shard, const struct uses *uses, const struct id *id, const struct use *seconds)
+{
+    const struct offer *rival = calls_load (shard->world, TABLE_OFFER, id);
+    const struct rows *rows = read_rows (shard, key_table (TABLE_RESERVATION));
+    for (size_t k = 0; k < rows->count; k++) {
+        const struct reservation *booked = calls_decode (shard->world, &reservation_type, rows->values[k]);
+        for (size_t i = 0; i < booked->items_count &&
+                           (booked->state == RESERVE_STATE_HELD || booked->state == RESERVE_STATE_CONFIRMED);
+             i++)
+            if (id_equal (&booked->items[i].offer, id) &&
+                is_near (rival, booked->items[i].first, reserve_item_end (&booked->items[i]), seconds))
+                return true;
+    }
+    for (size_t i = 0; i < uses->count; i++)
+        if (id_equal (&uses->list[i].offer, id) && is_near (rival, uses->list[i].begin, uses->list[i].end, seconds))
+            return true;
+    return read_rows (shard, key_pair (TABLE_CLAIM, &rival->provider, id))->count > 0;
+}
+
+/* Whether another offer takes the unit as a resource at that time. Its bookings are not among the uses of units. */
+static bool is_resource (struct calls_shard *shard, const struct uses *uses, struct use use, const struct unit *unit)
+{
+    const struct offer *offer = calls_load (shard->world, TABLE_OFFER, &use.offer);
+    const struct bytes row = calls_row (shard, key_entity (TABLE_RESOURCE_USERS, &offer->provider));
+    if (row.data == NULL)
         return false;
-    const struct resource_users *all = calls_decode (world, &resource_users_type, row);
+    const struct resource_users *all = calls_decode (shard->world, &resource_users_type, row);
+    use.begin *= zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+    use.end *= zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
     for (size_t k = 0; k < all->users_count; k++)
         for (size_t i = 0; i < all->users[k].use.resources_count; i++)
-            if (bytes_equal (all->users[k].use.resources[i], unit->name))
+            if (bytes_equal (all->users[k].use.resources[i], unit->name) &&
+                is_busy (shard, uses, &all->users[k].offer, &use))
                 return true;
     for (size_t k = 0; k < all->former_count; k++)
         for (size_t i = 0; i < all->former[k].resources_count; i++)
-            if (bytes_equal (all->former[k].resources[i], unit->name))
+            if (bytes_equal (all->former[k].resources[i], unit->name) &&
+                is_busy (shard, uses, &all->former[k].offer, &use))
                 return true;
     return false;
 }
@@ -244,7 +276,7 @@ static void check_not_forgotten (struct calls_shard *shard, const struct uses *u
     for (use.number = 0; use.number < rows->count; use.number++) {
         const struct unit *unit = calls_decode (world, &unit_type, rows->values[use.number]);
         if (!unit->removed && !unit->walk_in && unit->least_people + unit->most_people == 0 &&
-            !is_used (uses, &use, NULL) && !is_resource (world, offer, unit) && !is_claimed (shard, offer, &use))
+            !is_used (uses, &use, NULL) && !is_resource (shard, uses, use, unit) && !is_claimed (shard, offer, &use))
             calls_fail ("a stay has no unit although one is free", &use.offer);
     }
 }

@@ -87,7 +87,10 @@ static uint64_t goodwill_left_minor;
 
 static bool note_goodwill (const struct laws_booking *booking)
 {
-    goodwill_left_minor = laws_bill (booking->world, &booking->id).given_minor;
+    const struct bill now = laws_bill (booking->world, &booking->id);
+    laws_expect (LAW_8, "the goodwill that lapses", 0, (int64_t) goodwill_left_minor - (int64_t) now.given_minor,
+        (int64_t) amount_less ((uint64_t) booking->owed_minor, now.owed_minor));
+    goodwill_left_minor = now.given_minor;
     return true;
 }
 
