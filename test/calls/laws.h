@@ -38,6 +38,7 @@
 
 #define LAWS_ROUNDING 16 /* minor units: each change rounds the fee of each stay down */
 #define LAWS_RATES_MAX 32
+#define LAWS_GUEST 7 /* Ann */
 
 enum law {
     LAW_MODEL = 1,
@@ -162,6 +163,8 @@ struct laws_account {
     struct laws_hotels hotels;
     struct id id, previous, dishes[2];
     bool is_order, has_code;
+    struct id cards[8]; /* its payments by card, whose steps succeed at once */
+    size_t cards_count;
     int64_t till_minor; /* what the desk has taken and not handed back, for all its bookings */
     uint64_t charges;   /* the number of the last one */
 };
@@ -189,6 +192,7 @@ bool laws_payers_have_ids (const struct laws_account *story);
 void laws_payers_act (struct laws_account *story);
 void laws_payers_try_invoice (struct laws_account *story);
 void laws_payers_try_pool (struct laws_account *story);
+void laws_payers_try_withdrawal (struct laws_account *story);
 void laws_payers_try_sales (struct laws_account *story);
 void laws_payers_try_reports (struct laws_account *story);
 

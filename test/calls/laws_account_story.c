@@ -1,4 +1,5 @@
 /* One booking or order after another, with everything that a desk does about money. */
+#include "node/services/billing/billing.h"
 #include "test/calls/laws.h"
 
 #define ACTIONS_PER_STEP 3
@@ -13,9 +14,25 @@ static uint64_t below (const struct laws_account *story, uint64_t limit)
     return calls_below (story->world, limit);
 }
 
+static void process_cards (struct laws_account *story)
+{
+    for (size_t i = 0; i < story->cards_count;) {
+        const struct payment *card = calls_load (story->world, TABLE_PAYMENT, &story->cards[i++]);
+        if (card == NULL || !card->has_step || payment_is_stuck (card))
+            continue;
+        (void) laws_must (story->world, &calls_node, METHOD_NUMBER_PAY_REPORT,
+            &(struct pay_report_request){card->payment, card->step.number, PAY_RESULT_DONE});
+        i = 0;
+    }
+}
+
 void *laws_account_call (struct laws_account *story, uint32_t method, void *request)
 {
-    return laws_call (story->world, &story->hotels.owner, method, request);
+    void *reply = laws_call (
+        story->world, method == METHOD_NUMBER_PAY_RECONCILE ? &calls_node : &story->hotels.owner, method, request);
+    if (reply != NULL && method_by_number (method)->class == METHOD_WRITE)
+        process_cards (story);
+    return reply;
 }
 
 bool laws_account_is_current (const struct laws_account *story)
@@ -55,7 +72,10 @@ struct laws_items laws_account_items (struct laws_account *story)
 
 bool laws_account_move (struct laws_account *story, struct laws_items items)
 {
-    return laws_move (&(struct laws_booking){.world = story->world, .id = story->id}, &story->hotels.owner, items);
+    const bool moved =
+        laws_move (&(struct laws_booking){.world = story->world, .id = story->id}, &story->hotels.owner, items);
+    process_cards (story);
+    return moved;
 }
 
 bool laws_account_charge (struct laws_account *story, const char *name, uint64_t price_minor)
@@ -173,6 +193,10 @@ static void pay (struct laws_account *story)
     struct pay_create_request request = {
         .payment = calls_new_id (story->world, id_hash (&story->id)), .about = story->id};
     request.way = below (story, 5) == 0 ? PAY_WAY_WALLET : PAY_WAY_DESK;
+    if (below (story, 4) == 0 && story->cards_count < CALLS_COUNT (story->cards)) {
+        request.way = PAY_WAY_CARD;
+        story->cards[story->cards_count++] = request.payment;
+    }
     request.has_tender = request.way == PAY_WAY_DESK;
     request.tender = PAY_TENDER_CASH + below (story, 3);
     request.has_amount_minor = request.has_tender && below (story, 3) > 0;
@@ -269,6 +293,7 @@ static void open_hotel (struct laws_account *story)
     struct calls_world *world = story->world;
     laws_hotels_open (world, &story->hotels);
     story->till_minor = 0;
+    story->cards_count = 0;
     world->hidden_hash = id_hash (story->hotels.providers);
     (void) laws_must (world, &calls_node, METHOD_NUMBER_PAY_ENTER,
         &(struct pay_enter_request){

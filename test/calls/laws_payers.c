@@ -62,6 +62,19 @@ static void invoice_share (struct laws_account *story, const struct pay_bill_rep
         SET (payments, named > 0 ? &bill->payments->payment : NULL), .payments_count = named);
 }
 
+/* A dispute, or a refund in the processor's dashboard. */
+static void take_from_card (struct laws_account *story)
+{
+    struct calls_world *world = story->world;
+    const struct payment *card =
+        calls_load (world, TABLE_PAYMENT, &story->cards[calls_below (world, story->cards_count)]);
+    const uint64_t kind = calls_chance (world, 50) ? REVERSAL_KIND_REFUND : REVERSAL_KIND_DISPUTE;
+    if (card != NULL && card->captured_minor > 0)
+        (void) DO (PAY_RECONCILE, pay_reconcile, card->payment, card->version, kind, BYTES_LITERAL ("dp_1"),
+            1 + calls_below (world, card->captured_minor),
+            SET (returned, card->reversals_count > 0 && card->reversals->kind == REVERSAL_KIND_DISPUTE));
+}
+
 void laws_payers_act (struct laws_account *story)
 {
     if (!laws_payers_have_ids (story))
@@ -79,6 +92,8 @@ void laws_payers_act (struct laws_account *story)
         pay_for_line (story, &bill->lines[any % bill->lines_count]);
     else if (choice == 3)
         invoice_share (story, bill);
+    else if (choice == 4 && story->cards_count > 0)
+        take_from_card (story);
     else
         transfer (story);
 }
@@ -136,6 +151,36 @@ void laws_payers_try_pool (struct laws_account *story)
         bill_for (story, story->id)->payers->credit_minor + bill_for (story, story->previous)->payers->credit_minor;
     laws_expect_equal (
         LAW_22, "the credit beside an unpaid invoice", (int64_t) amount_min (credit, got->invoice.unpaid_minor), 0);
+}
+
+/* A hotel leaves a booking with the ferry, in the ferry's shard or in another. */
+void laws_payers_try_withdrawal (struct laws_account *story)
+{
+    struct calls_world *world = story->world;
+    const uint64_t night = world->now_ms / CALLS_DAY_MS + 20, hotel = calls_below (world, 2),
+                   paid = 1 + calls_below (world, 9000);
+    const struct id whole = calls_new_id (world, id_hash (&story->hotels.ferry));
+    struct reserve_item items[] = {
+        {story->hotels.ferry, night}, {story->hotels.rooms[hotel][0], night, SET (adults, 1)}};
+    if (!laws_payers_have_ids (story) ||
+        laws_call (world, &world->people[LAWS_GUEST], METHOD_NUMBER_RESERVE_CREATE,
+            &(struct reserve_create_request){
+                .reservation = whole, .mode = RESERVE_MODE_BOOK, .items = items, .items_count = 2}) == NULL)
+        return;
+    const struct reservation *stored = calls_load (world, TABLE_RESERVATION, &whole);
+    story->id = stored->parts_count > 0 ? stored->parts->reservation : whole;
+    (void) laws_account_charge (story, "Wine", 5000);
+    (void) DO (PAY_CREATE, pay_create, .payment = calls_new_id (world, id_hash (&story->id)), .about = story->id,
+        .way = PAY_WAY_DESK, SET (amount_minor, paid), SET (provider, story->hotels.providers[hotel]));
+    (void) DO (RESERVE_CANCEL, reserve_cancel, .reservation = story->id);
+    (void) DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = story->id);
+    const struct bill left = bill_for (story, story->id)->bill;
+    laws_expect_equal (LAW_20, "the balance after a withdrawal",
+        (int64_t) left.due_minor - (int64_t) left.refunding_minor, 5000 - (int64_t) paid);
+    laws_expect_equal (LAW_5, "the fee after a withdrawal", (int64_t) laws_get (world, &whole)->fee_minor, 0);
+    (void) DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = story->id, .number = story->charges);
+    laws_expect_equal (LAW_5, "the credit once the charge is voided",
+        (int64_t) bill_for (story, story->id)->bill.refunding_minor, (int64_t) paid);
 }
 
 void laws_payers_try_reports (struct laws_account *story)

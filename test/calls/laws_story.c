@@ -3,7 +3,6 @@
 #include "test/calls/laws.h"
 
 #define CHANGES_MAX 8
-#define GUEST 7 /* Ann */
 
 enum copy { ALONE, SAME_SHARD, OTHER_SHARD, COPIES };
 enum action { MOVE, DESK_MOVE, CHARGE, WAIVE, NO_SHOW, UNDO, CREATE, CANCEL };
@@ -108,7 +107,7 @@ static void create (struct calls_world *world, struct laws_items *items, enum co
         .has_promotion_code = story.promoted,
         .promotion_code = BYTES_LITERAL ("SPRING")};
     story.bookings[copy] = story.parts[copy] = request.reservation;
-    if (laws_call (world, &world->people[GUEST], METHOD_NUMBER_RESERVE_CREATE, &request) != NULL &&
+    if (laws_call (world, &world->people[LAWS_GUEST], METHOD_NUMBER_RESERVE_CREATE, &request) != NULL &&
         copy == OTHER_SHARD && story.ferry_first)
         story.parts[copy] = ((const struct reservation *) calls_load (world, TABLE_RESERVATION, &request.reservation))
                                 ->parts->reservation;
@@ -136,10 +135,10 @@ static const char *tell (struct calls_world *world, const struct change *change,
         create (world, &items, copy);
         break;
     case MOVE:
-        (void) laws_move (&booking, &world->people[GUEST], items);
+        (void) laws_move (&booking, &world->people[LAWS_GUEST], items);
         break;
     case CANCEL:
-        (void) laws_cancel (&booking, &world->people[GUEST]);
+        (void) laws_cancel (&booking, &world->people[LAWS_GUEST]);
         break;
     case DESK_MOVE:
         (void) laws_call (world, desk, METHOD_NUMBER_RESERVE_MOVE, &move);

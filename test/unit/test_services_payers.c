@@ -7,6 +7,8 @@
 #include <cmocka.h>
 
 #include "node/services/base/amount.h"
+#include "schemas/generated/business.h"
+#include "schemas/generated/person.h"
 #include "schemas/generated/till.h"
 #include "test/support/account_rig.h"
 
@@ -148,9 +150,9 @@ static void test_payers__a_collective_invoice_pools_its_payers_credit (void **st
     expect_bill (first, 0, 0, 2000);
     expect_bill (second, 0, 0, 0);
     assert_int_equal (cash (), 35000);
- DO (PAY_REVERSE, pay_cancel, mistake);
- expect_bill (first, 0, 0, 0);
- expect_bill (second, 18000, 0, 0);
+    DO (PAY_REVERSE, pay_cancel, mistake);
+    expect_bill (first, 0, 0, 0);
+    expect_bill (second, 18000, 0, 0);
 }
 
 static void test_payers__a_dinner_on_the_rooms_bill_is_sold_once (void **state)
@@ -265,11 +267,66 @@ static void test_payers__a_waiver_gives_the_discount_back_to_the_cancellation_ch
     }
 }
 
+static void test_payers__a_clerks_export_skips_the_payments_that_they_entered (void **state)
+{
+    (void) state;
+    struct export_reply reply;
+    (void) PAY (stay_of (1));
+    assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_EXPORT, &desk, &(struct export_request){0}), STATUS_OK);
+    world_reply (w, &export_reply_type, &reply);
+    assert_false (reply.has_page_token);
+    for (size_t i = 0; i < reply.rows_count; i++)
+        assert_false (reply.rows[i].has_payment);
+}
+
+static void test_payers__a_reissued_invoice_shows_no_bad_debt_as_paid (void **state)
+{
+    (void) state;
+    const struct id paid = stay_of (1), unpaid = stay_of (1), payment = PAY (paid);
+    DO (INVOICE_CREATE, invoice_create, .about = paid, SET (buyer_name, BYTES_LITERAL ("Ann")),
+        LIST (also, struct id, unpaid));
+    DO (PAY_WRITE_OFF, pay_write_off, .about = unpaid);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 1000));
+    assert_int_equal (invoice (3).due_minor, 11000);
+}
+
+static void test_payers__a_named_payment_leaves_the_guests_tip_too (void **state)
+{
+    (void) state;
+    struct id order = world_id (w);
+    DO (ORDER_PLACE, order_place, .order = order, .provider = hotel, .lines = &(struct order_line){wine, 1},
+        .lines_count = 1, SET (tip_minor, 500));
+    DO (ORDER_ADVANCE, order_advance, .order = order, .event = ORDER_EVENT_KIND_ACCEPT);
+    const struct id payment = PAY (order);
+    DO (INVOICE_CREATE, invoice_create, .about = order, FIRM ("Acme"), LIST (payments, struct id, payment));
+    expect_bill (order, 0, 0, 0);
+}
+
+static void test_payers__an_undo_restores_the_goodwill_of_a_refund_that_stands (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1), payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 1000));
+    const uint64_t step = step_of (payment).number;
+    DO (PAY_RESOLVE, pay_resolve, .payment = payment, .step = step, SET (by_hand, true));
+    DO (PAY_REVERSE, pay_cancel, .payment = payment);
+    const uint64_t starts_ms = w->now_ms += 1000;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .starts_ms = starts_ms, .ends_ms = starts_ms + 1000),
+        STATUS_OK);
+    expect_bill (stay, 11000, 0, 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        TEST (test_payers__a_named_payment_leaves_the_guests_tip_too),
+        TEST (test_payers__an_undo_restores_the_goodwill_of_a_refund_that_stands),
+        TEST (test_payers__a_clerks_export_skips_the_payments_that_they_entered),
+        TEST (test_payers__a_reissued_invoice_shows_no_bad_debt_as_paid),
         TEST (test_payers__the_desk_says_whose_earlier_money_was),
         TEST (test_payers__a_guests_refund_is_no_goodwill_for_the_firm),
         TEST (test_payers__a_corrected_name_keeps_the_payer),

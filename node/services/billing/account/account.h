@@ -144,7 +144,7 @@ void account_revoke (struct account_state *account, size_t fund, uint64_t handed
 void account_balance (struct account_state *account, size_t fund);
 /* Promises the payer's money in the fund to another account: first credit, and then what has paid for anything but tips. */
 void account_release (struct account_state *account, size_t fund, uint64_t payer, uint64_t amount_minor);
-/* Takes the fund's money off all lines but tips and promised refunds, so that it enters again for the fund's payer. */
+/* Takes the fund's money off all lines but its own tip and promised refunds, so that it enters again for the fund's payer. */
 void account_reassign (struct account_state *account, size_t fund);
 /* Adds the invoice, whose number its lines have been given, and makes them the payer's. */
 void account_invoice (struct account_state *account, const struct invoice_covered *covered, uint64_t payer);

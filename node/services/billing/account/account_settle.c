@@ -172,7 +172,8 @@ void account_release (struct account_state *account, size_t fund, uint64_t payer
 void account_reassign (struct account_state *account, size_t fund)
 {
     earmark (account, fund);
-    (void) unpay (account, fund, (struct account_scope){.without = FOLIO_TIP}, UINT64_MAX, AWAY);
+    (void) unpay (account, fund, (struct account_scope){.without = account->funds[fund].tip_minor > 0 ? FOLIO_TIP : 0},
+        UINT64_MAX, AWAY);
     (void) unpay (account, fund, (struct account_scope){.unsold = true, .without = FOLIO_PROMISED}, UINT64_MAX, AWAY);
     account->funds[fund].tip_minor = account->funds[fund].held_minor > 0 ? 0 : account->funds[fund].tip_minor;
 }

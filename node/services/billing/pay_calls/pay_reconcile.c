@@ -52,19 +52,11 @@ static bool replace_step_by_hand (
         ledger_enter_till_refund (call, payment, -(int64_t) from_till_minor);
         step->has_problem = true;
         step->problem = BYTES_LITERAL ("it was refunded at the processor instead");
-        if (step->has_tender) { /* its refund receipt names the desk */
-            pay_refund_came_back (call, payment, step);
-            pay_owe_refund (call, payment, step->amount_minor, step->problem);
-            (void) settlement_money_moved (settlement, payment, step);
-            withdraw (call, settlement, payment, reversal);
-            return true;
-        }
-        till_move_refund_to_card (call, payment, from_till_minor);
-        reversal->booked_minor = step->amount_minor;
-        reversal->has_receipt = step->has_receipt;
-        reversal->receipt = step->receipt;
-        step->has_receipt = false;
-        step->result = PAY_RESULT_REFUSED;
+        step->by_hand = from_till_minor > 0; /* before cluster version 4, there was no till */
+        pay_refund_came_back (call, payment, step);
+        pay_owe_refund (call, payment, step->amount_minor, step->problem);
+        (void) settlement_money_moved (settlement, payment, step);
+        withdraw (call, settlement, payment, reversal);
         return true;
     }
     return false;

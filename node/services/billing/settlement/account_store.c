@@ -114,7 +114,8 @@ size_t settlement_add_goodwill (struct service_call *call, struct folio_booking 
     return work;
 }
 
-uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about)
+static uint64_t unpaid_by (
+    struct service_call *call, const struct invoice *invoice, const struct id *about, account_measure *measure)
 {
     size_t mark = call->arena->used;
     uint64_t sum = 0, unpaid_minor[ACCOUNT_INVOICES_MAX];
@@ -127,7 +128,7 @@ uint64_t settlement_unpaid (struct service_call *call, const struct invoice *inv
         sum = UINT64_MAX;
     } else if (load_row (call, about, &invoice->provider, &row)) {
         for (size_t i = 0; i < row.lines_count; i++)
-            sum += row.lines[i].invoice == invoice->number ? account_due (&row.lines[i]) : 0;
+            sum += row.lines[i].invoice == invoice->number ? measure (&row.lines[i]) : 0;
     } else {
         const struct invoice_coverage coverage = convert_coverage (call, about, &invoice->provider, false);
         convert_unpaid (call, bill, &coverage, unpaid_minor);
@@ -138,13 +139,26 @@ uint64_t settlement_unpaid (struct service_call *call, const struct invoice *inv
     return amount_min (sum, (uint64_t) part.total_minor);
 }
 
+static uint64_t not_received (const struct account_line *line)
+{
+    return account_due (line) + line->written_off_minor;
+}
+
+uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about)
+{
+    return unpaid_by (call, invoice, about, account_due);
+}
+
+uint64_t settlement_claim (struct service_call *call, const struct invoice *invoice, const struct id *about)
+{
+    return unpaid_by (call, invoice, about, not_received);
+}
+
 uint64_t settlement_due (const struct settlement *settlement, size_t position)
 {
     const struct account_state *account = &settlement->account;
     const struct account_scope lines = ACCOUNT_ON_INVOICE (account->invoices[position].covered.number);
-    return has_rows (settlement)
-               ? account_sum (account, lines, account_due) + account_sum (account, lines, account_written_off)
-               : convert_due (account, position);
+    return has_rows (settlement) ? account_sum (account, lines, not_received) : convert_due (account, position);
 }
 
 /* ---- storing */

@@ -96,7 +96,7 @@ static uint64_t unpaid_in_all (struct service_call *call, const struct invoice *
 {
     uint64_t sum = 0;
     for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
-        sum += settlement_unpaid (call, invoice, invoice_about (invoice, i));
+        sum += settlement_claim (call, invoice, invoice_about (invoice, i));
     return sum;
 }
 
@@ -129,7 +129,7 @@ static uint64_t reissue (struct settlement *settlement, const struct invoice *ol
             again.due_minor += settlement_due (settlement, (size_t) (open - account->invoices));
             again.refunding_minor = account_invoice_credit (account, old->number);
         } else {
-            again.due_minor += settlement_unpaid (call, old, invoice_about (old, i));
+            again.due_minor += settlement_claim (call, old, invoice_about (old, i));
         }
         again.lines_count += again.bookings[i].line_count = part.lines_count;
     }

@@ -37,6 +37,8 @@ bool settlement_exists (struct service_call *call, const struct id *about, const
 size_t settlement_add_goodwill (struct service_call *call, struct folio_booking booking, struct folio *folio);
 /* What is unpaid of an open invoice's lines in one of its bookings. */
 uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about);
+/* With its bad debts, which no document shows as paid. */
+uint64_t settlement_claim (struct service_call *call, const struct invoice *invoice, const struct id *about);
 /* The same for the invoice at that position in an account that is not stored yet. */
 uint64_t settlement_due (const struct settlement *settlement, size_t position);
 /* Outdates the invoices that the cluster version cannot keep open. */

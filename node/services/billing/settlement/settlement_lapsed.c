@@ -100,7 +100,13 @@ void settlement_restore_lapsed (struct settlement *settlement, struct settlement
                                                                    .payer = entry->payer,
                                                                    .sold = entry->shown.amount_minor > 0});
         line->carried_minor = entry->carried_minor;
-        line->allowed[f] = f == 0 || !settlement->payments[f - 1].has_reversed_ms ? entry->allowed_minor : 0;
+        const struct payment *payment = f > 0 ? &settlement->payments[f - 1] : NULL;
+        /* Of a reversed payment, only the refunds that stand have given goodwill. */
+        const uint64_t most =
+            payment != NULL && payment->has_reversed_ms
+                ? amount_less (payment->debt_minor, payment->moved_minor + account_allowed_by (account, f))
+                : UINT64_MAX;
+        line->allowed[f] = amount_min (entry->allowed_minor, most);
     }
     settlement->actor = &settlement->call->principal.id;
     undo->is_done = true;

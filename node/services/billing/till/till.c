@@ -95,13 +95,6 @@ void till_count_step (struct service_call *call, const struct payment *payment, 
         count (call, payment, (struct till_line){.way = payment->way, .received_minor = amount_minor});
 }
 
-void till_move_refund_to_card (struct service_call *call, const struct payment *payment, uint64_t amount_minor)
-{
-    count (call, payment,
-        (struct till_line){.way = PAY_WAY_DESK, .tender = PAY_TENDER_CASH, .refunded_minor = -(int64_t) amount_minor});
-    count (call, payment, (struct till_line){.way = PAY_WAY_CARD, .refunded_minor = (int64_t) amount_minor});
-}
-
 void till_correct (struct service_call *call, const struct payment *payment, uint64_t tender, uint64_t amount_minor)
 {
     count (call, payment,

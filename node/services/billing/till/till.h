@@ -23,8 +23,6 @@ void till_count_step (struct service_call *call, const struct payment *payment, 
 
 /* The payment is about to get that tender. */
 void till_correct (struct service_call *call, const struct payment *payment, uint64_t tender, uint64_t amount_minor);
-/* A card refund that was marked as handed back turns out to have gone to the card. */
-void till_move_refund_to_card (struct service_call *call, const struct payment *payment, uint64_t amount_minor);
 
 /* ---- till_calls.c */
 

@@ -27,7 +27,7 @@ export async function readBill(about: string, provider: string) {
   );
   return {
     payers: payers?.filter(payer => payer.provider === provider),
-lines: lines?.filter(line => line.provider === provider),
+    lines: lines?.filter(line => line.provider === provider),
     bill: bills?.find(one => one.provider === provider) ?? bill,
     payments: payments.filter(payment => payment.provider === provider),
   };
@@ -37,7 +37,7 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
   const provider = useProvider();
   const title = provider.kind === "hotel" && !isOrder ? t("Folio") : t("Bill");
   const [paying, setPaying] = useState(false);
- const [moving, setMoving] = useState(false);
+  const [moving, setMoving] = useState(false);
   const query = useQuery(() => readBill(about, provider.id), [about, provider.id]);
   return (
     <section class="card stack" aria-label={title}>
@@ -46,7 +46,7 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
         {({ bill, payments, lines, payers }) => {
           const { currency, due_minor: due = 0, credit_minor: credit = 0, refunding_minor: refunding = 0 } = bill;
           const choices = payers ? transferChoices(bill, payers, payments) : [];
-const row = (name: string, minor: number, classes?: string) => (
+          const row = (name: string, minor: number, classes?: string) => (
             <>
               <dt class={classes}>{name}</dt>
               <dd class={classes}>{money(minor, currency)}</dd>
@@ -61,7 +61,7 @@ const row = (name: string, minor: number, classes?: string) => (
                 {refunding > credit && row(t("Refund pending"), credit - refunding)}
                 {credit > 0 && row(t("Credit ## of a guest"), -credit)}
                 {bill.written_off_minor ? row(t("Written off"), -bill.written_off_minor) : null}
-{bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
+                {bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
                 {bill.deposit_due_minor ? row(t("Deposit due"), bill.deposit_due_minor) : null}
                 {row(t("Balance ## of a booking"), due, "folio-total")}
               </dl>
@@ -76,9 +76,11 @@ const row = (name: string, minor: number, classes?: string) => (
                   <button onClick={() => setPaying(true)}>{t("Take an advance or a tip")}</button>
                 )}
                 {choices.length > 0 && <button onClick={() => setMoving(true)}>{t("Move money")}</button>}
- {!bill.open && payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} />)}
- {payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} undo />)}
- {payments.some(payment => payment.captured_minor > 0) && (
+                {!bill.open && payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} />)}
+                {payers?.map(payer => (
+                  <WriteOff key={payer.payer_id} bill={bill} payer={payer} undo />
+                ))}
+                {payments.some(payment => payment.captured_minor > 0) && (
                   <a class="button" href={`/receipts/${about}`}>
                     {t("Receipts")}
                   </a>
@@ -93,11 +95,12 @@ const row = (name: string, minor: number, classes?: string) => (
               )}
               <Invoices about={about} canIssue={bill.owed_minor > 0} />
               {moving && <Transfer bill={bill} choices={choices} onClose={() => setMoving(false)} />}
-{paying && (
+              {paying && (
                 <TakePayment
                   bill={bill}
                   hasLines={lines !== undefined}
-                  isHold={isHold} lines={lines}
+                  isHold={isHold}
+                  lines={lines}
                   onClose={() => setPaying(false)}
                 />
               )}

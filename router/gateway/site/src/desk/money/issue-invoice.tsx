@@ -156,15 +156,15 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   );
   const [omitted, setOmitted] = useState<number[]>([]);
   const [parts, setParts] = useState<Shares>({});
- const [whose, setWhose] = useState<Record<string, string>>({});
-const [rate, setRate] = useState<number | undefined>(undefined);
+  const [whose, setWhose] = useState<Record<string, string>>({});
+  const [rate, setRate] = useState<number | undefined>(undefined);
   const [feeRate, setFeeRate] = useState<number | undefined>(undefined);
   const [ticked, setTicked] = useState(replaces?.separate);
   const texts: Partial<typeof draft> = Object.fromEntries(Object.entries(draft).filter(([, text]) => text?.trim()));
   const separate = ticked ?? texts.buyer_name !== undefined;
 
   // The name decides whose money is unclear. Of the address, a preview asks only whether there is one.
- const name = useDebounced(texts.buyer_name ?? "-", 300);
+  const name = useDebounced(texts.buyer_name ?? "-", 300);
   const fee_tax_rate = feeRate && Math.round(feeRate * 100);
   const sale = {
     about,
@@ -175,12 +175,12 @@ const [rate, setRate] = useState<number | undefined>(undefined);
   const whole = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "-" }), [sale]).data;
   const taken = choicesOf(whole).filter(({ position }) => !omitted.includes(position));
   const shares = taken.flatMap(({ position: line }) => (parts[line] ? [{ line, amount_minor: parts[line] }] : []));
-  const lines = omitted.length + shares.length > 0
-      ? taken.map(({ position }) => position) : undefined;
+  const lines = omitted.length + shares.length > 0 ? taken.map(({ position }) => position) : undefined;
   const choice = {
     ...sale,
     lines,
-    separate: separate || undefined, shares: shares.length > 0 ? shares : undefined,
+    separate: separate || undefined,
+    shares: shares.length > 0 ? shares : undefined,
     exchange_millionths: rate ? Math.round(rate * 1e6) : undefined,
   };
   const asked = { ...choice, buyer_name: name, buyer_address: texts.buyer_address && "-" };
@@ -193,7 +193,11 @@ const [rate, setRate] = useState<number | undefined>(undefined);
 
   const unclear = invoice?.unclear_payments;
   const payments = unclear?.map(({ payment }) => payment).filter(payment => whose[payment] === "buyer");
-  const isReady = invoice && !preview.loading && name === (texts.buyer_name ?? "-") && !unclear?.some(({ payment }) => !whose[payment]);
+  const isReady =
+    invoice &&
+    !preview.loading &&
+    name === (texts.buyer_name ?? "-") &&
+    !unclear?.some(({ payment }) => !whose[payment]);
   const hasPayers = whole?.payer_id !== undefined;
   const issue = async () => {
     const issued = await write(
@@ -207,9 +211,9 @@ const [rate, setRate] = useState<number | undefined>(undefined);
   };
   const changeBookings = (all: Further[]) => {
     if (all.length < further.length) {
- setOmitted([]); // the positions have shifted
- setParts({});
-}
+      setOmitted([]); // the positions have shifted
+      setParts({});
+    }
     setFurther(all);
   };
   const submit = invoice
@@ -259,8 +263,13 @@ const [rate, setRate] = useState<number | undefined>(undefined);
           <details class="stack tight">
             <summary>{t("Invoice only a part of a line")}</summary>
             {taken.map(line => (
-              <MoneyField key={line.position} label={t("Part of {line}", { line: dotted(line.name, line.reference) })} currency={whole.currency}
-                value={parts[line.position]} onChange={part => setParts({ ...parts, [line.position]: part })} />
+              <MoneyField
+                key={line.position}
+                label={t("Part of {line}", { line: dotted(line.name, line.reference) })}
+                currency={whole.currency}
+                value={parts[line.position]}
+                onChange={part => setParts({ ...parts, [line.position]: part })}
+              />
             ))}
           </details>
         )}
@@ -271,10 +280,22 @@ const [rate, setRate] = useState<number | undefined>(undefined);
           onChange={setTicked}
         />
         {invoice?.unclear_payments?.map(one => (
-          <RadioGroup<string> key={one.payment}
-            label={t("Whose money is {payment}?", { payment: dotted(money(one.amount_minor, invoice.currency), methodName(one), formatShortDay(one.created_at, provider.zone)) })}
-            options={[["buyer", t("This buyer's: it pays this invoice")], ["other", t("Somebody else's: it pays their own lines, or goes back")]]}
-            value={whose[one.payment] ?? ""} onChange={answer => setWhose({ ...whose, [one.payment]: answer })} />
+          <RadioGroup<string>
+            key={one.payment}
+            label={t("Whose money is {payment}?", {
+              payment: dotted(
+                money(one.amount_minor, invoice.currency),
+                methodName(one),
+                formatShortDay(one.created_at, provider.zone),
+              ),
+            })}
+            options={[
+              ["buyer", t("This buyer's: it pays this invoice")],
+              ["other", t("Somebody else's: it pays their own lines, or goes back")],
+            ]}
+            value={whose[one.payment] ?? ""}
+            onChange={answer => setWhose({ ...whose, [one.payment]: answer })}
+          />
         ))}
         {isRefusal(preview.error) && !provider.address ? (
           <p class="notice warning">

@@ -11,8 +11,13 @@ const tenderNames = () => ({
 });
 
 /** The payment method of a payment, a receipt or a row of the takings. */
-export function methodName({ way, tender = "cash", moved_from, on_bill }: Partial<Pick<Payment, "way" | "tender" | "moved_from" | "on_bill">>): string {
- if (moved_from) return on_bill ? t("On another booking's bill") : t("Moved between bookings");
+export function methodName({
+  way,
+  tender = "cash",
+  moved_from,
+  on_bill,
+}: Partial<Pick<Payment, "way" | "tender" | "moved_from" | "on_bill">>): string {
+  if (moved_from) return on_bill ? t("On another booking's bill") : t("Moved between bookings");
   if (way === "desk") return tenderNames()[tender];
   return way === "card" ? t("Card online") : way === "wallet" ? t("Wallet") : "";
 }

@@ -6,6 +6,7 @@ import { dotted } from "@/guest/shared/items";
 import { formatShortDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
+import { numberOf } from "@/restaurant/orders/describe";
 import { readBookings } from "../shared/bookings";
 
 export type OtherBooking = { id: string; text: string; isOrder?: boolean };
@@ -26,15 +27,25 @@ export function useOtherBookings(text: string, enough: number) {
   const find = useDebounced(text.trim(), 200);
   const load = async (): Promise<OtherBooking[]> => {
     if (find.length < 2) return [];
-    const [bookings, orders] = await Promise.all([readBookings(provider, { find }, enough), readOrders(provider, find, enough)]);
+    const [bookings, orders] = await Promise.all([
+      readBookings(provider, { find }, enough),
+      readOrders(provider, find, enough),
+    ]);
     return [
       ...bookings
         .toSorted((a, b) => (a.from ?? "").localeCompare(b.from ?? ""))
-        .map(({ id, name, reference, from }) => ({ id, text: dotted(name, from && formatShortDay(from, zone), reference) })),
-      ...orders.map(({ id, contact, reference = "", created_at }) => ({
-        id,
+        .map(({ id, name, reference, from }) => ({
+          id,
+          text: dotted(name, from && formatShortDay(from, zone), reference),
+        })),
+      ...orders.map(order => ({
+        id: order.id,
         isOrder: true,
-        text: dotted(contact?.name, formatShortDay(created_at, zone), t("Order {reference}", { reference })),
+        text: dotted(
+          order.contact?.name,
+          formatShortDay(order.created_at, zone),
+          t("Order {number}", { number: numberOf(order) }),
+        ),
       })),
     ];
   };

@@ -96,7 +96,8 @@ function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
           <Checkbox label={t("Hand back in cash")} value={inCash} onChange={setInCash} />
         )}
         <p>
-          {payment.way === "desk" && !payment.on_bill ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
+          {payment.way === "desk" && !payment.on_bill
+            ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
             : t("The amount goes back the way it was paid.")}{" "}
           {t(
             "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued is replaced by one that shows the refund.",
@@ -183,8 +184,8 @@ function Reversals({ payment: { reversals = [], currency } }: { payment: Payment
 export function PaymentRow({ payment, lines, hasPayers = false }: Props & { hasPayers?: boolean }) {
   const { zone } = useProvider();
   const [refunding, setRefunding] = useState(false);
- const [correcting, setCorrecting] = useState(false);
- const moved = payment.moved_minor ?? 0;
+  const [correcting, setCorrecting] = useState(false);
+  const moved = payment.moved_minor ?? 0;
   const { id, currency, state, step, captured_minor: captured, refunded_minor: refunded } = payment;
   const amount = money(captured || payment.amount_minor, currency);
   const cancel = async () => {
@@ -207,7 +208,7 @@ export function PaymentRow({ payment, lines, hasPayers = false }: Props & { hasP
             {payment.tip_minor ? ` · ${t("Tip")} ${money(payment.tip_minor, currency)}` : null}
             {payment.reversed_at && ` · ${t("entered by mistake, and taken back")}`}
             {moved > 0 && ` · ${t("{amount} moved", { amount: money(moved, currency) })}`}
-{refunded > moved &&
+            {refunded > moved &&
               !payment.reversed_at &&
               ` · ${t("{amount} refunded", { amount: money(refunded - moved, currency) })}`}
             {step?.kind === "refund" && !needsAttention(payment) && ` · ${t("a refund is on its way")}`}
@@ -221,9 +222,13 @@ export function PaymentRow({ payment, lines, hasPayers = false }: Props & { hasP
             {t("Refund ## verb")}
           </button>
         )}
-        {payment.way === "desk" && state === "captured" && (hasPayers && !payment.moved_from ? !payment.reversed_at : captured > refunded) && (
-          <button class="small no-print" onClick={() => setCorrecting(true)}>{t("Entered by mistake")}</button>
-        )}
+        {payment.way === "desk" &&
+          state === "captured" &&
+          (hasPayers && !payment.moved_from ? !payment.reversed_at : captured > refunded) && (
+            <button class="small no-print" onClick={() => setCorrecting(true)}>
+              {t("Entered by mistake")}
+            </button>
+          )}
         {canVoid && (
           <ActionButton class="small no-print" onClick={cancel}>
             {t("Void")}
@@ -232,8 +237,10 @@ export function PaymentRow({ payment, lines, hasPayers = false }: Props & { hasP
       </div>
       <Reversals payment={payment} />
       {needsAttention(payment) && <Attention payment={payment} lines={lines} />}
-      {correcting && <Mistake payment={payment} amount={amount} hasPayers={hasPayers} onClose={() => setCorrecting(false)} />}
-{refunding && <Refund payment={payment} lines={lines} onClose={() => setRefunding(false)} />}
+      {correcting && (
+        <Mistake payment={payment} amount={amount} hasPayers={hasPayers} onClose={() => setCorrecting(false)} />
+      )}
+      {refunding && <Refund payment={payment} lines={lines} onClose={() => setRefunding(false)} />}
     </li>
   );
 }

@@ -30,14 +30,15 @@ type Draft = {
 export function TakePayment({
   bill,
   isHold = false,
-  hasLines = false, lines = [],
+  hasLines = false,
+  lines = [],
   onClose,
 }: {
   bill: Schemas["Bill"];
   isHold?: boolean;
   /** See readBill. */
   hasLines?: boolean;
- lines?: BillLine[];
+  lines?: BillLine[];
   onClose: () => void;
 }) {
   const provider = useProvider();
@@ -52,9 +53,15 @@ export function TakePayment({
   const [numbers, setNumbers] = useState<number[]>([]);
   const unpaid = lines.filter(line => line.payer_id !== undefined && line.due_minor > 0);
   const dueOf = (chosen: number[]) =>
-    chosen.length > 0 ? unpaid.reduce((sum, line) => sum + (chosen.includes(line.number) ? line.due_minor : 0), 0) : draft.forAll ? total : total - others;
+    chosen.length > 0
+      ? unpaid.reduce((sum, line) => sum + (chosen.includes(line.number) ? line.due_minor : 0), 0)
+      : draft.forAll
+        ? total
+        : total - others;
   const choose = ({ number, payer_id }: BillLine, on: boolean) => {
-    const chosen = unpaid.filter(line => line.payer_id === payer_id && (line.number === number ? on : numbers.includes(line.number))).map(line => line.number);
+    const chosen = unpaid
+      .filter(line => line.payer_id === payer_id && (line.number === number ? on : numbers.includes(line.number)))
+      .map(line => line.number);
     setNumbers(chosen);
     bind("amount").onChange(dueOf(chosen));
   };
@@ -81,7 +88,8 @@ export function TakePayment({
         tip_minor: tip || undefined,
         tip_only: amount === 0,
         advance: amount > due,
-        guest_only: !draft.forAll, bill_lines: numbers.length > 0 ? numbers : undefined,
+        guest_only: !draft.forAll,
+        bill_lines: numbers.length > 0 ? numbers : undefined,
       }),
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
@@ -106,7 +114,13 @@ export function TakePayment({
           <details class="stack tight">
             <summary>{t("Pay only some lines")}</summary>
             {unpaid.map(line => (
-              <Checkbox key={line.number} label={`${lineText(line)} (${money(line.due_minor, currency)})`} hint={line.payer} value={numbers.includes(line.number)} onChange={on => choose(line, on)} />
+              <Checkbox
+                key={line.number}
+                label={`${lineText(line)} (${money(line.due_minor, currency)})`}
+                hint={line.payer}
+                value={numbers.includes(line.number)}
+                onChange={on => choose(line, on)}
+              />
             ))}
           </details>
         )}

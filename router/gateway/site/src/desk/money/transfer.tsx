@@ -33,18 +33,34 @@ export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments
       request: { source: "credit", payer_id: payer.payer_id },
     });
   if (payers.some(one => one.payer_id === 0 && one.due_minor > 0)) {
-    choices.push({ text: t("Put this on the bill of a room or another booking"), incoming: true, request: { source: "bill" } });
-    if (bill.kind === "order") choices.push({ text: t("Deduct a table's deposit"), incoming: true, request: { source: "deposit" } });
+    choices.push({
+      text: t("Put this on the bill of a room or another booking"),
+      incoming: true,
+      request: { source: "bill" },
+    });
+    if (bill.kind === "order")
+      choices.push({ text: t("Deduct a table's deposit"), incoming: true, request: { source: "deposit" } });
   }
   for (const payment of payments.filter(one => !one.on_bill && one.captured_minor > one.refunded_minor))
     choices.push({
-      text: t("Move the payment of {amount} ({method})", { amount: shown(payment.captured_minor - payment.refunded_minor), method: methodName(payment) }),
+      text: t("Move the payment of {amount} ({method})", {
+        amount: shown(payment.captured_minor - payment.refunded_minor),
+        method: methodName(payment),
+      }),
       request: { source: "payment", payment: payment.id },
     });
   return choices;
 }
 
-export function Transfer({ bill, choices: offered, onClose }: { bill: Schemas["Bill"]; choices: Choice[]; onClose: () => void }) {
+export function Transfer({
+  bill,
+  choices: offered,
+  onClose,
+}: {
+  bill: Schemas["Bill"];
+  choices: Choice[];
+  onClose: () => void;
+}) {
   const provider = useProvider();
   const [choices] = useState(offered); // a colleague's change must not shift what is chosen
   const [chosen, setChosen] = useState("0");
@@ -56,21 +72,48 @@ export function Transfer({ bill, choices: offered, onClose }: { bill: Schemas["B
   const found = (query.data ?? []).filter(({ id, isOrder }) => id !== bill.about && !(isOrder && choice?.incoming));
   const move = async () => {
     const [about, target] = choice?.incoming ? [other, bill.about] : [bill.about, other];
-    const moved = await write("post", "/v1/bills/{about}/transfer", { about }, { ...choice?.request, target, amount_minor, provider: provider.id });
+    const moved = await write(
+      "post",
+      "/v1/bills/{about}/transfer",
+      { about },
+      { ...choice?.request, target, amount_minor, provider: provider.id },
+    );
     toast(t("{amount} is moved.", { amount: money(moved.amount_minor, moved.currency) }));
     onClose();
   };
   return (
     <Dialog title={t("Move money")} onClose={onClose}>
       <Form onSubmit={move} submit={t("Move money")} disabled={!found.some(({ id }) => id === other)}>
-        <RadioGroup<string> label={t("What moves")} options={choices.map((one, at) => [String(at), one.text] as const)} value={chosen} onChange={setChosen} />
-        <TextField label={t("Find the other booking")} placeholder={t("Name or reference")} type="search" value={text} onChange={setText} />
+        <RadioGroup<string>
+          label={t("What moves")}
+          options={choices.map((one, at) => [String(at), one.text] as const)}
+          value={chosen}
+          onChange={setChosen}
+        />
+        <TextField
+          label={t("Find the other booking")}
+          placeholder={t("Name or reference")}
+          type="search"
+          value={text}
+          onChange={setText}
+        />
         {found.length > 0 && (
-          <RadioGroup<string> label={t("The other booking")} options={found.slice(0, MATCHES_MAX).map(one => [one.id, one.text] as const)} value={other} onChange={setOther} />
+          <RadioGroup<string>
+            label={t("The other booking")}
+            options={found.slice(0, MATCHES_MAX).map(one => [one.id, one.text] as const)}
+            value={other}
+            onChange={setOther}
+          />
         )}
         {found.length > MATCHES_MAX && <small>{t("More bookings match. Type the reference.")}</small>}
         <ErrorMessage error={query.error} />
-        <MoneyField label={t("Amount")} hint={t("Leave it empty for all of it.")} currency={bill.currency} value={amount_minor} onChange={setAmount} />
+        <MoneyField
+          label={t("Amount")}
+          hint={t("Leave it empty for all of it.")}
+          currency={bill.currency}
+          value={amount_minor}
+          onChange={setAmount}
+        />
       </Form>
     </Dialog>
   );

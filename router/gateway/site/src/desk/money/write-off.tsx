@@ -7,7 +7,15 @@ import { confirm } from "@/ui/dialog";
 import { payerName, type Payer } from "./bill-lines";
 
 /** Writes off what one payer owes, or takes that back. */
-export function WriteOff({ bill: { about, currency }, payer, undo = false }: { bill: Schemas["Bill"]; payer: Payer; undo?: boolean }) {
+export function WriteOff({
+  bill: { about, currency },
+  payer,
+  undo = false,
+}: {
+  bill: Schemas["Bill"];
+  payer: Payer;
+  undo?: boolean;
+}) {
   const { provider, payer_id } = payer;
   const amount_minor = undo ? payer.written_off_minor : payer.due_minor;
   const names = { amount: money(amount_minor, currency), whose: payerName(payer) };

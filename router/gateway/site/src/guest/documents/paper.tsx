@@ -119,7 +119,12 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
           />
         ))}
         {!receipt.correction && (
-          <Amount label={t("Payment method")} amount={receipt.moved ? t("Moved between bookings") : receipt.tender ? tenders[receipt.tender] : ways[receipt.way]} />
+          <Amount
+            label={t("Payment method")}
+            amount={
+              receipt.moved ? t("Moved between bookings") : receipt.tender ? tenders[receipt.tender] : ways[receipt.way]
+            }
+          />
         )}
       </dl>
       {receipt.correction && <p>{t("This corrects an earlier receipt. No money has moved.")}</p>}
