@@ -27,8 +27,9 @@ static inline void state_image_append (struct state_image *image, const void *da
 {
     if (image->len + len > image->size) {
         image->size = 2 * (image->len + len);
-        image->data = realloc (image->data, image->size);
-        maitre_assert (image->data != NULL);
+        void *larger = realloc (image->data, image->size);
+        maitre_assert (larger != NULL);
+        image->data = larger;
     }
     if (len > 0)
         memcpy (image->data + image->len, data, len);

@@ -177,7 +177,8 @@ static void form_groups (struct job *job, struct type *type)
             *room->group = (struct group){.first = room->entry->row, .base = base, .rooms = cell};
         }
         struct group *group = room->group = type->rooms[map_get (firsts, key)].group;
-        if (++group->count > 1 && group->count <= ROOMS_IN_NAME + 1)
+        group->count++;
+        if (group->count > 1 && group->count <= ROOMS_IN_NAME + 1)
             group->rooms =
                 pool_format (&job->pool, "%s, %s", group->rooms, group->count > ROOMS_IN_NAME ? "..." : cell);
         if (room->offer == NULL)
