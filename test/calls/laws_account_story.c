@@ -189,7 +189,8 @@ static void credit (struct laws_account *story)
 
 static void pay (struct laws_account *story)
 {
-    const struct bill bill = laws_account_bill (story)->bill;
+    const struct pay_bill_reply *shown = laws_account_bill (story);
+    const struct bill bill = shown->bill;
     struct pay_create_request request = {
         .payment = calls_new_id (story->world, id_hash (&story->id)), .about = story->id};
     request.way = below (story, 5) == 0 ? PAY_WAY_WALLET : PAY_WAY_DESK;
@@ -208,7 +209,10 @@ static void pay (struct laws_account *story)
     const struct pay_reply *reply = laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &request);
     if (reply == NULL || request.way != PAY_WAY_DESK)
         return;
-    uint64_t due = bill.due_minor + (request.has_amount_minor ? bill.written_off_minor : 0) -
+    uint64_t due = bill.due_minor +
+                   (!request.has_amount_minor                    ? 0
+                       : request.guest_only && shown->has_payers ? shown->payers->written_off_minor
+                                                                 : bill.written_off_minor) -
                    (request.guest_only ? bill.separate_due_minor : 0);
     bool gives_change = request.tender == PAY_TENDER_CASH && !request.advance && due > 0 &&
                         reply->amount_minor > due + request.tip_minor;
@@ -267,8 +271,9 @@ static void refund (struct laws_account *story)
     request.amount_minor = 1 + below (story, left + 1);
     if (choice > 0)
         (void) laws_account_call (story, METHOD_NUMBER_PAY_REFUND, &request);
-    else if (laws_account_call (story, METHOD_NUMBER_PAY_REVERSE, &(struct pay_cancel_request){payment->payment}) !=
-                 NULL &&
+    else if (laws_account_call (story, METHOD_NUMBER_PAY_REVERSE,
+                 &(struct pay_cancel_request){payment->payment,
+                     .has_with_refunds = laws_payers_have_ids (story) && request.line == 1}) != NULL &&
              !payment->has_moved_from)
         story->till_minor -= (int64_t) (left + left_with_it (story, payment));
 }

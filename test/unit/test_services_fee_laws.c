@@ -6,8 +6,9 @@
 
 #include <cmocka.h>
 
+#include "test/support/money_model.h" /* first, because its names would shadow those of the rig */
+
 #include "test/support/account_rig.h"
-#include "test/support/money_model.h"
 
 #define ITEMS(...)                                                                                                     \
     (struct reserve_item[]){__VA_ARGS__}, sizeof ((struct reserve_item[]){__VA_ARGS__}) / sizeof (struct reserve_item)
@@ -71,9 +72,9 @@ static uint64_t move_by (enum mover mover, struct reserve_item *items, size_t co
 static void test_fee_laws__an_extra_keeps_its_discount_at_another_rate_plan (void **state)
 {
     (void) state;
-    const struct id suite = open_room (20300, 11900, STEP (NIGHTS, 2), STEP (AMOUNT, 2500));
-    const struct reserve_item couple = {ROOM (suite, "", 2, 0, 1), FLOWERS},
-                              single = {ROOM (suite, "", 1, 0, 1), FLOWERS};
+    const struct id large = open_room (20300, 11900, STEP (NIGHTS, 2), STEP (AMOUNT, 2500));
+    const struct reserve_item couple = {ROOM (large, "", 2, 0, 1), FLOWERS},
+                              single = {ROOM (large, "", 1, 0, 1), FLOWERS};
     for (int is_detour = 0; is_detour < 2; is_detour++) {
         create (true, ITEMS (couple));
         (void) move_by (GUEST, ITEMS (couple, single));
@@ -81,7 +82,7 @@ static void test_fee_laws__an_extra_keeps_its_discount_at_another_rate_plan (voi
             (void) move_by (GUEST, ITEMS (single, single));
             (void) move_by (GUEST, ITEMS (single));
         }
-        const uint64_t owed = move_by (GUEST, ITEMS ({ROOM (suite, "saver", 1, 0, 1), FLOWERS}));
+        const uint64_t owed = move_by (GUEST, ITEMS ({ROOM (large, "saver", 1, 0, 1), FLOWERS}));
         assert_in_range (owed, 40298, 40302); /* 233 + 203 + 17 - 50 */
     }
 }
@@ -89,16 +90,16 @@ static void test_fee_laws__an_extra_keeps_its_discount_at_another_rate_plan (voi
 static void test_fee_laws__giving_up_a_room_beside_an_agreed_one_raises_nothing (void **state)
 {
     (void) state;
-    const struct id room = open_room (10000, 12700, STEP (PERCENT, 30), STEP (PERCENT, 100)),
-                    suite = open_room (20300, 11900, STEP (PERCENT, 80), STEP (PERCENT, 100));
-    const struct reserve_item kept = {ROOM (room, "saver", 1, 3, 1)};
+    const struct id small = open_room (10000, 12700, STEP (PERCENT, 30), STEP (PERCENT, 100)),
+                    large = open_room (20300, 11900, STEP (PERCENT, 80), STEP (PERCENT, 100));
+    const struct reserve_item kept = {ROOM (small, "saver", 1, 3, 1)};
     create (true, ITEMS (kept));
-    (void) move_by (DESK, ITEMS (kept, {ROOM (room, "", 1, 3, 1)}));
-    (void) move_by (GUEST, ITEMS (kept, {ROOM (suite, "", 1, 3, 1)}));
+    (void) move_by (DESK, ITEMS (kept, {ROOM (small, "", 1, 3, 1)}));
+    (void) move_by (GUEST, ITEMS (kept, {ROOM (large, "", 1, 3, 1)}));
     (void) move_by (
-        DESK, ITEMS ({ROOM (room, "saver", 1, 3, 1), SET (agreed_price_minor, 15000)}, {ROOM (suite, "", 1, 2, 1)}));
+        DESK, ITEMS ({ROOM (small, "saver", 1, 3, 1), SET (agreed_price_minor, 15000)}, {ROOM (large, "", 1, 2, 1)}));
     (void) move_by (DESK_FOR_FREE, ITEMS (kept));
-    const uint64_t with_suite = move_by (GUEST, ITEMS (kept, {ROOM (suite, "saver", 1, 3, 1)})),
+    const uint64_t with_suite = move_by (GUEST, ITEMS (kept, {ROOM (large, "saver", 1, 3, 1)})),
                    without = move_by (GUEST, ITEMS (kept));
     assert_in_range (without, 15000, with_suite);
 }
@@ -106,16 +107,16 @@ static void test_fee_laws__giving_up_a_room_beside_an_agreed_one_raises_nothing 
 static void test_fee_laws__giving_up_one_night_leaves_the_fee_of_another (void **state)
 {
     (void) state;
-    const struct id suite = open_room (20300, 11900, STEP (PERCENT, 100), STEP (NIGHTS, 1));
-    const struct reserve_item all = {ROOM (suite, "", 1, 0, 5)}, agreed = {ROOM (suite, "", 1, 0, 4)},
-                              late = {ROOM (suite, "", 1, 2, 3)};
+    const struct id large = open_room (20300, 11900, STEP (PERCENT, 100), STEP (NIGHTS, 1));
+    const struct reserve_item all = {ROOM (large, "", 1, 0, 5)}, agreed = {ROOM (large, "", 1, 0, 4)},
+                              late = {ROOM (large, "", 1, 2, 3)};
     create (true, ITEMS (all));
-    (void) move_by (DESK_FOR_FREE, ITEMS ({ROOM (suite, "", 1, 0, 4), SET (agreed_price_minor, 15000)}, all));
+    (void) move_by (DESK_FOR_FREE, ITEMS ({ROOM (large, "", 1, 0, 4), SET (agreed_price_minor, 15000)}, all));
     (void) move_by (
-        DESK, ITEMS ({ROOM (suite, "", 1, 0, 4), SET (agreed_price_minor, 11000)}, {ROOM (suite, "", 1, 0, 1)}, late));
+        DESK, ITEMS ({ROOM (large, "", 1, 0, 4), SET (agreed_price_minor, 11000)}, {ROOM (large, "", 1, 0, 1)}, late));
     const uint64_t before = move_by (GUEST, ITEMS (agreed, late, late)),
                    after =
-                       move_by (GUEST, ITEMS (agreed, late, {ROOM (suite, "", 1, 2, 1)}, {ROOM (suite, "", 1, 4, 1)}));
+                       move_by (GUEST, ITEMS (agreed, late, {ROOM (large, "", 1, 2, 1)}, {ROOM (large, "", 1, 4, 1)}));
     assert_in_range (after, before - 20300, before + 2);
 }
 

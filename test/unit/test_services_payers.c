@@ -318,11 +318,145 @@ static void test_payers__an_undo_restores_the_goodwill_of_a_refund_that_stands (
     expect_bill (stay, 11000, 0, 0);
 }
 
+static void test_payers__another_name_inherits_no_bad_debt (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+    DO (PAY_WRITE_OFF, pay_write_off, .about = stay);
+    assert_int_equal (invoice (1).written_off_minor, 11000);
+    DO (INVOICE_CREDIT, invoice_credit, .provider = hotel, .number = 1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Beta"));
+    expect_bill (stay, 0, 11000, 0);
+}
+
+static void test_payers__a_reversal_writes_a_bad_debt_off_again (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1);
+    DO (PAY_WRITE_OFF, pay_write_off, .about = stay);
+    const struct id payment = PAY (stay, SET (amount_minor, 8000));
+    DO (PAY_REVERSE, pay_cancel, .payment = payment);
+    assert_int_equal (bill (stay).written_off_minor, 11000);
+}
+
+static void test_payers__a_refund_on_the_rooms_bill_reaches_the_dinner (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1), order = dinner ();
+    DO (PAY_TRANSFER, pay_transfer, .about = stay, .target = order, SET (source, TRANSFER_SOURCE_BILL));
+    assert_int_equal (
+        CALL (&desk, INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), LIST (also, struct id, order)),
+        STATUS_INVALID_ARGUMENT);
+    const struct id payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (bill_line, 2));
+    expect_bill (stay, 0, 0, 2800);
+    assert_int_equal (bill (stay).given_minor, 0);
+    assert_int_equal (bill (order).given_minor, 2800);
+}
+
+static void test_payers__a_cancellation_pays_the_buyers_other_booking (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (1), second = stay_of (2);
+    DO (INVOICE_CREATE, invoice_create, .about = first, FIRM ("Acme"), LIST (also, struct id, second));
+    (void) PAY (first, SET (payer_id, 1));
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = first);
+    expect_bill (first, 0, 0, 0);
+    expect_bill (second, 0, 11000, 0);
+}
+
+static void test_payers__a_reversal_follows_its_money_through_several_bookings (void **state)
+{
+    (void) state;
+    const struct id a = stay_of (1), b = stay_of (1), c = stay_of (1),
+                    payment = PAY (a, SET (amount_minor, 33000), SET (advance, true));
+    DO (PAY_TRANSFER, pay_transfer, .about = a, .target = b);
+    DO (PAY_TRANSFER, pay_transfer, .about = b, .target = c);
+    DO (PAY_REVERSE, pay_cancel, .payment = payment);
+    expect_bill (a, 11000, 0, 0);
+    expect_bill (b, 11000, 0, 0);
+    expect_bill (c, 11000, 0, 0);
+}
+
+static void test_payers__a_deposit_is_deducted_in_parts_and_can_come_back (void **state)
+{
+    (void) state;
+    const struct id tables = world_id (w), table = world_id (w), wrong = dinner (), right = dinner ();
+    struct reserve_item item = {.offer = tables, .first = (today + 2) * 24, SET (people, 4)};
+    struct pay_bill_reply reply;
+    assert_int_equal (
+        CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = tables, .provider = hotel, .kind = OFFER_KIND_TABLE,
+            .name = BYTES_LITERAL ("Table"), .currency = bill (right).currency, SET (bucket_kind, BUCKET_KIND_HOUR),
+            .first_bucket = item.first, .last_bucket = item.first + 9, .capacity = 1, SET (people, 4),
+            .has_party_price = true, .party_price = {.least_people = 2, .person_minor = 1000}),
+        STATUS_OK);
+    DO (RESERVE_CREATE, reserve_create, .reservation = table, .mode = RESERVE_MODE_BOOK, .items = &item,
+        .items_count = 1);
+    (void) PAY (table);
+    DO (PAY_TRANSFER, pay_transfer, .about = table, .target = wrong, SET (source, TRANSFER_SOURCE_DEPOSIT),
+        SET (amount_minor, 2000));
+    assert_int_equal (bill (table).deductible_minor, 2000);
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){wrong}, &reply);
+    DO (PAY_REVERSE, pay_cancel, .payment = reply.payments->payment);
+    expect_bill (table, 0, 0, 0);
+    DO (PAY_TRANSFER, pay_transfer, .about = table, .target = right, SET (source, TRANSFER_SOURCE_DEPOSIT));
+    expect_bill (right, 0, 0, 0);
+    expect_bill (table, 0, 0, 1200);
+}
+
+static void test_payers__credit_pays_the_invoiced_part_of_a_shared_line_first (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"));
+    (void) PAY (stay, SET (payer_id, 1));
+    DO (INVOICE_CREDIT, invoice_credit, .provider = hotel, .number = 1);
+    change_to (stay, 3);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), .has_payments = true,
+        LIST (shares, struct invoice_share, {1, SET (amount_minor, 4000)}));
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"), LIST (lines, uint64_t, 2));
+    assert_int_equal (invoice (4).due_minor, 11000);
+    assert_int_equal (invoice (4).unpaid_minor, 11000);
+}
+
+static void test_payers__a_further_night_leaves_the_invoice_for_a_share (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (2);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (amount_minor, 4000)}));
+    change_to (stay, 3);
+    assert_false (invoice (1).has_credited_by);
+    expect_bill (stay, 29000, 4000, 0);
+}
+
+static void test_payers__pooled_credit_pays_a_bad_debt (void **state)
+{
+    (void) state;
+    const struct id unpaid = stay_of (1), paid = stay_of (1);
+    DO (PAY_WRITE_OFF, pay_write_off, .about = unpaid);
+    (void) PAY (paid, SET (amount_minor, 15000), SET (advance, true));
+    DO (INVOICE_CREATE, invoice_create, .about = unpaid, SET (buyer_name, BYTES_LITERAL ("Ann")),
+        LIST (also, struct id, paid));
+    assert_int_equal (invoice (1).due_minor, 7000);
+    assert_int_equal (bill (unpaid).written_off_minor, 7000);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        TEST (test_payers__a_further_night_leaves_the_invoice_for_a_share),
+        TEST (test_payers__pooled_credit_pays_a_bad_debt),
+        TEST (test_payers__another_name_inherits_no_bad_debt),
+        TEST (test_payers__a_reversal_writes_a_bad_debt_off_again),
+        TEST (test_payers__a_refund_on_the_rooms_bill_reaches_the_dinner),
+        TEST (test_payers__a_cancellation_pays_the_buyers_other_booking),
+        TEST (test_payers__a_reversal_follows_its_money_through_several_bookings),
+        TEST (test_payers__a_deposit_is_deducted_in_parts_and_can_come_back),
+        TEST (test_payers__credit_pays_the_invoiced_part_of_a_shared_line_first),
         TEST (test_payers__a_named_payment_leaves_the_guests_tip_too),
         TEST (test_payers__an_undo_restores_the_goodwill_of_a_refund_that_stands),
         TEST (test_payers__a_clerks_export_skips_the_payments_that_they_entered),

@@ -317,7 +317,7 @@ static void test_services_person__everything_is_emptied_and_the_books_stay (void
 static const char kept_texts[] =
     " reserve_item.rate_plan extra_choice.code reserve_line.name reserve_line.code reservation_fee.name"
     " promotion_use.code promotion_use.name sold_terms.rate_plan sold_stay.rate_plan commitment.rate_plan"
-    " order_line.name order_line.options message.business ";
+    " order_line.name order_line.options message.business booking_debt.reference ";
 
 /* Writes the canary into every personal text, and fails at a text that is neither personal nor listed. `record` may be NULL. */
 static void fill (const struct codec_type *type, uint8_t *record, bool personal)

@@ -223,30 +223,45 @@ static void add_listed (struct grid *grid, const struct invoice *invoice)
         grid_addf (
             grid, "%s unpaid", document_decimal ((int64_t) invoice->unpaid_minor, (unsigned) invoice->decimals).s);
     else
-        grid_add (grid, "");
+        grid_add (grid, invoice->has_written_off_minor ? "written off" : "");
 }
 
-static void add_subtotals (struct grid *grid, const struct invoice *invoice)
+static void add_subtotal (struct grid *grid, const struct invoice *invoice, const char *kind, struct invoice_tax tax)
 {
     char day[DATE_TEXT_SIZE];
+    add_number (grid, invoice->number);
+    grid_add (grid, kind);
+    grid_add (grid, date_write (&(struct date){.day = (long) invoice->day, .hour = -1}, day));
+    add_text (grid, invoice->seller_name);
+    add_text (grid, invoice->buyer_name);
+    add_text (grid, invoice->buyer_address);
+    add_text (grid, invoice->buyer_tax_number);
+    add_text (grid, invoice->reference);
+    invoices_add_percent (grid, tax.tax_rate);
+    invoices_add_amount (grid, tax.net_minor, invoice->currency);
+    invoices_add_amount (grid, tax.tax_minor, invoice->currency);
+    invoices_add_amount (grid, tax.amount_minor, invoice->currency);
+    add_text (grid, invoice->currency);
+    add_number (grid, invoice->credits);
+    add_number (grid, invoice->credited_by);
+    grid_add (grid, document_label (invoice->label, invoice->number).s);
+}
+
+/* Debts are no sales, so they get a row of their own without a net amount. */
+static void add_subtotals (struct grid *grid, const struct invoice *invoice)
+{
+    int64_t debts = 0;
+    for (size_t i = 0; i < invoice->lines_count; i++)
+        debts += invoice->lines[i].debt ? invoice->lines[i].amount_minor : 0;
     for (size_t i = 0; i < invoice->taxes_count; i++) {
-        add_number (grid, invoice->number);
-        grid_add (grid, codec_enum_name (&invoice_kind_enum, invoice->kind));
-        grid_add (grid, date_write (&(struct date){.day = (long) invoice->day, .hour = -1}, day));
-        add_text (grid, invoice->seller_name);
-        add_text (grid, invoice->buyer_name);
-        add_text (grid, invoice->buyer_address);
-        add_text (grid, invoice->buyer_tax_number);
-        add_text (grid, invoice->reference);
-        invoices_add_percent (grid, invoice->taxes[i].tax_rate);
-        invoices_add_amount (grid, invoice->taxes[i].net_minor, invoice->currency);
-        invoices_add_amount (grid, invoice->taxes[i].tax_minor, invoice->currency);
-        invoices_add_amount (grid, invoice->taxes[i].amount_minor, invoice->currency);
-        add_text (grid, invoice->currency);
-        add_number (grid, invoice->credits);
-        add_number (grid, invoice->credited_by);
-        grid_add (grid, document_label (invoice->label, invoice->number).s);
+        struct invoice_tax tax = invoice->taxes[i];
+        tax.net_minor -= tax.tax_rate == 0 ? debts : 0;
+        tax.amount_minor -= tax.tax_rate == 0 ? debts : 0;
+        if (debts == 0 || tax.amount_minor != 0)
+            add_subtotal (grid, invoice, codec_enum_name (&invoice_kind_enum, invoice->kind), tax);
     }
+    if (debts != 0)
+        add_subtotal (grid, invoice, "debt", (struct invoice_tax){.amount_minor = debts});
 }
 
 static void add_all (struct grid *grid, const json_t *reply, void (*add) (struct grid *, const struct invoice *))

@@ -186,8 +186,8 @@ static bool add_correction (
         return false;
     while (count-- > 0) {
         for (size_t i = payment_bills_in (replies[count], &bills); i-- > 0;)
-            difference +=
-                (int64_t) (bills[i].open ? bills[i].price_minor : bills[i].owed_minor) - (int64_t) bills[i].given_minor;
+            difference += (int64_t) (bills[i].open ? bills[i].price_minor : bills[i].owed_minor) -
+                          (int64_t) (bills[i].given_minor + bills[i].debt_minor);
         free (replies[count]);
     }
     if (difference != 0)

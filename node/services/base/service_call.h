@@ -50,10 +50,11 @@ struct freed_offers {
 
 /* The accounts whose credit may have to move to other bookings at the end of the entry. Further ones wait for their next change. */
 struct linked_accounts {
-    size_t count;
-    struct {
+    size_t count, done;
+    struct account_link {
         struct id about, provider;
-    } list[128];
+        uint64_t invoice; /* if not 0, all of its bookings instead of `about` */
+    } list[256];
 };
 
 struct service_call {

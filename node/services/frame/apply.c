@@ -185,7 +185,7 @@ enum status services_apply (const struct services_config *config, struct state *
     struct offer_head recent_head = {0};
     struct freed_offers freed = {0};
     struct linked_accounts linked;
-    linked.count = 0;
+    linked.count = linked.done = 0;
     struct deleted_view view;
     struct final_check check;
     final_check_init (&check, state, arena);

@@ -196,6 +196,11 @@ uint64_t account_due (const struct account_line *line)
     return amount_less (account_price (line), account_paid (line) + account_allowed (line) + line->written_off_minor);
 }
 
+uint64_t account_claim (const struct account_line *line)
+{
+    return account_due (line) + line->written_off_minor;
+}
+
 bool account_has (struct account_scope scope, const struct account_line *line)
 {
     return line->sold != scope.unsold && (!scope.by_payer || line->payer == scope.payer) &&

@@ -38,9 +38,10 @@ struct account_fund {
     size_t lines_count;
     bool pays_others; /* after its payer's lines */
     bool is_advance, is_captured;
-    bool brings_tip;        /* which is on the bill already, and not captured yet */
-    bool is_foreign;        /* the booking has another currency now */
-    uint64_t capture_minor; /* set by account_settle: the capture to begin */
+    bool brings_tip;          /* which is on the bill already, and not captured yet */
+    bool is_foreign;          /* the booking has another currency now */
+    uint64_t capture_minor;   /* set by account_settle: the capture to begin */
+    uint64_t recovered_minor; /* the part of that which pays a bad debt */
 };
 
 struct account_invoice {
@@ -102,7 +103,8 @@ struct account_invoice *account_find_invoice (struct account_state *account, uin
 
 typedef uint64_t account_measure (const struct account_line *line);
 account_measure account_price, account_paid, account_allowed, account_written_off,
-    account_due; /* the price is after the discount */
+    account_due;               /* the price is after the discount */
+account_measure account_claim; /* what is due or written off */
 uint64_t account_sum (const struct account_state *account, struct account_scope scope, account_measure *measure);
 uint64_t account_paid_by (const struct account_state *account, struct account_scope scope, size_t fund);
 uint64_t account_allowed_by (const struct account_state *account, size_t fund);

@@ -144,9 +144,12 @@ static unsigned likeness_of (const struct account_line *old, const struct piece 
                 ? old->shown.first_day <= piece->last_day && piece->first_day <= old->shown.last_day
                 : is_divisible || old->print == now->print ||
                       (piece->first_day <= old->shown.first_day && old->shown.last_day <= piece->last_day));
-    bool same_price = (!account_is_shared (old) || is_part_of (old, piece)) &&
-                      old->source.product == now->source.product && old->shown.tax_rate == now->shown.tax_rate &&
-                      (wide) amount_of (old) * piece->units == (wide) amount_of (now) * units_of (old);
+    /* A share is an amount, so it stands as long as its days do. */
+    bool same_price =
+        (!account_is_shared (old) || is_part_of (old, piece) ||
+            (now->shown.first_day <= old->shown.first_day && old->shown.last_day <= now->shown.last_day)) &&
+        old->source.product == now->source.product && old->shown.tax_rate == now->shown.tax_rate &&
+        (wide) amount_of (old) * piece->units == (wide) amount_of (now) * units_of (old);
     return (account_same_source (old, now) ? SOURCE : 0U) | (same_code && same_days ? DAYS : 0U) |
            (same_price ? PRICE : 0U) | (piece->is_new ? NEW : 0U) | (old->sold ? SOLD : 0U) |
            (old->invoice != 0 ? INVOICED : 0U);
@@ -353,11 +356,11 @@ static uint64_t payer_of_rest (const struct account_match *match, const struct p
     return piece->whole.payer;
 }
 
-/* The payers who share an item gain in proportion when it becomes cheaper. */
+/* The payers who share an item or a debt gain in proportion when it becomes cheaper. */
 static uint64_t lost_share (const struct matching *work, const struct account_line *old)
 {
     uint64_t was = 0, now = 0;
-    if (!old->sold || !account_is_shared (old))
+    if (!old->sold || !(account_is_shared (old) || has_trait (old, FOLIO_DEBT)))
         return 0;
     meter_charge (work->match->count + work->count);
     for (size_t i = 0; i < work->match->count; i++)

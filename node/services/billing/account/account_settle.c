@@ -84,7 +84,8 @@ static uint64_t unpay (
         struct account_line *line = account->lines[i];
         uint64_t share = account_has (scope, line) ? amount_split_next (&split, line->paid[fund]) : 0;
         line->paid[fund] -= share;
-        line->allowed[fund] += to == TO_ALLOWANCE ? share : 0;
+        /* A debt is no sale, so it is owed again. */
+        line->allowed[fund] += to == TO_ALLOWANCE && (line->source.traits & FOLIO_DEBT) == 0 ? share : 0;
         if (to != AWAY && share > 0)
             (to == TO_ALLOWANCE ? counterpart : account_credit_line) (account, line)->paid[fund] += share;
     }
@@ -228,8 +229,10 @@ static void use_credit (struct account_state *account, size_t fund, bool same_so
         if (account_has (PROMISED, credit))
             continue;
         meter_charge (account->lines_count);
-        for (size_t k = 0; same_source && credit->paid[fund] > 0 && account->lines[k]->sold; k++) {
-            struct account_line *line = account->lines[k];
+        for (size_t k = 0; same_source && credit->paid[fund] > 0 && k < 2 * i; k++) {
+            struct account_line *line = account->lines[k % i];
+            if (!line->sold || (line->invoice != 0) != (k < i)) /* the invoiced ones first */
+                continue;
             if (line->payer == credit->payer && account_same_source (line, credit) &&
                 (line->source.traits & spared) == 0)
                 left -= amount_move (&credit->paid[fund], &line->paid[fund], amount_min (left, account_due (line)));
@@ -295,7 +298,9 @@ static void capture (struct account_state *account, size_t f)
     struct account_fund *fund = &account->funds[f];
     const bool takes_credit = (account->bill.open || fund->is_advance) &&
                               account->bill.owed_minor == account->bill.price_minor && !fund->is_foreign;
+    const uint64_t written_off = account_sum (account, ACCOUNT_SOLD, account_written_off);
     uint64_t paid = pay_with_new_money (account, f, fund->authorized_minor);
+    fund->recovered_minor = written_off - account_sum (account, ACCOUNT_SOLD, account_written_off);
     fund->brings_tip = false;
     if (paid == 0 && (!takes_credit || fund->taken_minor == 0))
         return;

@@ -89,6 +89,8 @@ static inline bool folio_is_sum (const struct invoice_line *line)
 }
 
 struct bytes folio_debt_name (struct service_call *call, const struct booking_debt *debt);
+/* The source of its posting. */
+uint64_t folio_debt_code (const struct booking_debt *debt);
 /* The source and print that this charge, or sum of charges, has in a folio. */
 struct folio_posting folio_charge (const struct reserve_line *charge);
 
@@ -112,8 +114,10 @@ uint64_t folio_saved_by_no_show (struct service_call *call, const struct reserva
 
 /* By how much the provider's price falls once it deducts its tables' deposit from a meal. */
 uint64_t folio_deductible (struct service_call *call, const struct reservation *reservation, const struct id *provider);
-/* Changes only the loaded record. */
-void folio_use_deposit (struct service_call *call, struct reservation *reservation, const struct id *provider);
+uint64_t folio_used_deposit (const struct reservation *reservation, const struct id *provider);
+/* Deducts at most that amount, or takes a negative one back. It changes only the loaded record. */
+void folio_use_deposit (
+    struct service_call *call, struct reservation *reservation, const struct id *provider, int64_t amount_minor);
 /* The desk frees the room of a no-show by cancelling the booking. */
 bool folio_is_cancelled_no_show (const struct reservation *reservation);
 

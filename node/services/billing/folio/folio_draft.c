@@ -51,10 +51,15 @@ struct bytes folio_debt_name (struct service_call *call, const struct booking_de
     return bytes_text (service_text (call, "Bill ", reference, NULL, NULL, NULL, NULL));
 }
 
+uint64_t folio_debt_code (const struct booking_debt *debt)
+{
+    return checksum64 (0, id_bytes (&debt->payment));
+}
+
 void folio_draft_debts (struct folio_draft *draft, const struct booking_debt *debts, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        const uint64_t code = checksum64 (0, id_bytes (&debts[i].payment));
+        const uint64_t code = folio_debt_code (&debts[i]);
         if (id_equal (&debts[i].provider, &draft->folio->bill.provider))
             folio_draft_add (draft, (struct folio_posting){.line = {.kind = INVOICE_LINE_KIND_CHARGE,
                                                                .name = folio_debt_name (draft->call, &debts[i]),

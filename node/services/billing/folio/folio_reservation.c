@@ -146,12 +146,12 @@ static bool keep_slept (const struct reservation *reservation, struct reserve_li
 
 /* ---- a table's deposit */
 
-static bool has_used_deposit (const struct reservation *reservation, const struct id *provider)
+uint64_t folio_used_deposit (const struct reservation *reservation, const struct id *provider)
 {
     for (size_t i = 0; i < reservation->deposits_used_count; i++)
-        if (id_equal (&reservation->deposits_used[i], provider))
-            return true;
-    return false;
+        if (id_equal (&reservation->deposits_used[i].provider, provider))
+            return reservation->deposits_used[i].amount_minor;
+    return 0;
 }
 
 static uint64_t deposit_in (const struct reserve_line *line)
@@ -164,7 +164,7 @@ uint64_t folio_deductible (struct service_call *call, const struct reservation *
 {
     uint64_t sum = 0;
     if (call->rules < RULES_6 || reservation->state != RESERVE_STATE_CONFIRMED ||
-        has_used_deposit (reservation, provider) ||
+
         reservation->deposits_used_count == RESERVATION_DEPOSITS_USED_COUNT_MAX)
         return 0;
     for (size_t i = 0; i < reservation->lines_count; i++) {
@@ -173,15 +173,26 @@ uint64_t folio_deductible (struct service_call *call, const struct reservation *
             reserve_has_item (reserve_items_at (call, reservation, provider), line->item))
             sum += deposit_in (line);
     }
-    return amount_min (sum, MINOR_UNITS_MAX);
+    return amount_less (amount_min (sum, MINOR_UNITS_MAX), folio_used_deposit (reservation, provider));
 }
 
-void folio_use_deposit (struct service_call *call, struct reservation *reservation, const struct id *provider)
+void folio_use_deposit (
+    struct service_call *call, struct reservation *reservation, const struct id *provider, int64_t amount_minor)
 {
-    reservation->has_deposits_used = true;
-    reservation->deposits_used =
-        service_clone (call, reservation->deposits_used, reservation->deposits_used_count, 1, sizeof *provider);
-    reservation->deposits_used[reservation->deposits_used_count++] = *provider;
+    const int64_t used = (int64_t) folio_used_deposit (reservation, provider) +
+                         (amount_minor > 0 ? (int64_t) amount_min ((uint64_t) amount_minor,
+                                                 folio_deductible (call, reservation, provider))
+                                           : amount_minor);
+    struct used_deposit *all = service_alloc (call, (reservation->deposits_used_count + 1) * sizeof *all);
+    size_t count = 0;
+    for (size_t i = 0; i < reservation->deposits_used_count; i++)
+        if (!id_equal (&reservation->deposits_used[i].provider, provider))
+            all[count++] = reservation->deposits_used[i];
+    if (used > 0)
+        all[count++] = (struct used_deposit){*provider, (uint64_t) used};
+    reservation->has_deposits_used = count > 0;
+    reservation->deposits_used = all;
+    reservation->deposits_used_count = count;
 }
 
 /* ---- no-shows */
@@ -273,9 +284,15 @@ static void add_fees (
         line.name = fee->has_name ? fee->name : BYTES_LITERAL ("Charges");
         line.tax_rate = fee->has_tax_rate ? fee->tax_rate : model.tax_rate;
         line.amount_minor = (int64_t) fee->fee_minor;
+        if (fee->has_posted && draft->folio->postings != NULL) {
+            const struct offer_head head = offer_head_of (draft->call, &fee->posted.offer);
+            set_days (draft->zone, &head, &(struct reserve_line){.first = fee->posted.first, .count = 1},
+                fee->posted.posted_ms, &line);
+            line.quantity = fee->posted.quantity;
+        }
         if (fee->cause == FEE_CAUSE_CHARGE)
             folio_draft_add (draft, (struct folio_posting){.line = line,
-                                        .print = checksum64 (0, line.name),
+                                        .print = fee->has_posted ? fee->number : checksum64 (0, line.name),
                                         .source = {.code = fee->has_number ? fee->number : UINT64_MAX - charges++,
                                             .traits = fee->tip ? FOLIO_TIP : 0U}});
         else
@@ -327,6 +344,7 @@ void folio_draft_reservation (
     size_t count = reserve_price_borrow_lines (draft->call, reservation, folio->postings != NULL, &lines), seen = 0;
     uint32_t items = reserve_items_at (draft->call, reservation, provider);
     struct fee_rates fees = {0};
+    uint64_t deposit = folio_used_deposit (reservation, provider);
     bool stands = items != 0 && reservation->state <= RESERVE_STATE_CONFIRMED,
          replaced = find_no_show_fees (draft->call, reservation, items, &fees);
     uint64_t day = folio->postings != NULL
@@ -356,7 +374,9 @@ void folio_draft_reservation (
             (replaced && (line.kind == RESERVE_LINE_KIND_DISCOUNT || is_absent (reservation, &line))) ||
             (is_city_tax (&line) && !keep_slept (reservation, &line)))
             continue;
-        line.amount_minor -= has_used_deposit (reservation, provider) ? (int64_t) deposit_in (&line) : 0;
+        const uint64_t deducted = amount_min (deposit, deposit_in (&line));
+        line.amount_minor -= (int64_t) deducted;
+        deposit -= deducted;
         if (replaced) { /* the other lines keep their shares of the discount */
             line.amount_minor -= (int64_t) line.discount_minor;
             line.discount_minor = 0;

@@ -33,7 +33,7 @@ struct share {
     struct invoice_covered covered;
     size_t uninvoiced;       /* lines that could have been chosen */
     bool has_other_fee_rate; /* on an open invoice, than the request names */
-    bool has_bad_share;
+    bool has_bad_share, lists_twice;
     bool has_own_fee_rate; /* by this request or an earlier one */
 };
 
@@ -97,6 +97,20 @@ static void list_line (struct share *share, struct invoice_line line, uint64_t p
         covered->prints[covered->prints_count++] = print;
 }
 
+/* Whether the debt is the bill of one of the invoice's other bookings. */
+static bool is_for_listed (struct service_call *call, const struct booking_debt *debt)
+{
+    const struct invoice_create_request *request = call->request;
+    const size_t mark = call->arena->used;
+    struct payment payment;
+    bool found = false;
+    if (request->has_also && debt->has_reference && payment_load (call, &debt->payment, &payment))
+        for (size_t i = 0; i <= request->also_count; i++)
+            found = found || id_equal (&payment.about, i == 0 ? &request->about : &request->also[i - 1]);
+    call->arena->used = mark;
+    return found;
+}
+
 /* In the order of the folio, with the chosen lines' shares of its discounts. */
 static void list_lines (struct share *share, const struct folio *folio)
 {
@@ -112,8 +126,12 @@ static void list_lines (struct share *share, const struct folio *folio)
         discount.amount_minor = 0;
         for (size_t i = 0; i < account->lines_count; i++) {
             const struct account_line *line = account->lines[i];
-            if (line->invoice == share->covered.number && line->position == at)
-                list_line (share, line->shown, line->print);
+            if (line->invoice == share->covered.number && line->position == at) {
+                struct invoice_line shown = line->shown;
+                shown.has_debt = shown.debt = folio->postings[at].debt != NULL;
+                share->lists_twice |= shown.debt && is_for_listed (share->settlement->call, folio->postings[at].debt);
+                list_line (share, shown, line->print);
+            }
             if (line->invoice == share->covered.number && line->shown.tax_rate == discount.tax_rate)
                 discount.amount_minor -= (int64_t) amount_move (&left, &listed[i], line->discount_minor - listed[i]);
         }
@@ -160,6 +178,9 @@ static bool check_share (const struct share *share, const struct invoice *invoic
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_INVOICES",
             "this booking has as many open invoices as it may; issue a credit note for one, then invoice it again",
             &(struct refusal){.has_limit = true, .limit = ACCOUNT_INVOICES_MAX});
+    else if (share->lists_twice)
+        return invoice_refuse_detail (call, "also",
+            "one of these bookings is on the bill of another; reverse its moved payment first, or leave it out");
     else if (share->has_bad_share)
         return invoice_refuse_detail (
             call, "shares", "this is no part of the line; give either a smaller amount or a smaller quantity");
@@ -248,7 +269,7 @@ static bool add_booking (struct service_call *call, struct draft *draft, struct 
         return false;
     draft->uses_deposit[invoice->bookings_count] = uses_deposit (settlement);
     if (draft->uses_deposit[invoice->bookings_count])
-        folio_use_deposit (call, &about->reservation, &invoice->provider);
+        folio_use_deposit (call, &about->reservation, &invoice->provider, INT64_MAX);
     const struct share share = open_share (settlement, DRAFT_NUMBER, &draft->position);
     struct account_state *account = &share.settlement->account;
     if (!check_share (&share, invoice, field))
@@ -261,6 +282,8 @@ static bool add_booking (struct service_call *call, struct draft *draft, struct 
     note_untaxed (&share, &draft->untaxed);
     const struct invoice_payer entered = invoice_payer_enter (settlement, &share.covered, invoice->buyer_name, false);
     account_settle (account, NULL);
+    if (entered.frees_money && !rights_check_waiter (call, &invoice->provider, RIGHT_CORRECT, "payments"))
+        return false;
     note_payments (draft, settlement, &entered);
     invoice->due_minor += settlement_due (share.settlement, account->invoices_count - 1);
     invoice->refunding_minor += account_invoice_credit (account, DRAFT_NUMBER);
@@ -395,7 +418,7 @@ void invoice_create_apply (struct service_call *call)
     call->holds_credit = invoice->has_bookings && invoice->has_payer_id;
     for (size_t i = 0; i < invoice->bookings_count; i++)
         if (draft->uses_deposit[i])
-            pay_use_deposit (call, &draft->bookings[i].about, &invoice->provider);
+            pay_use_deposit (call, &draft->bookings[i].about, &invoice->provider, INT64_MAX);
     invoice_issue (call, &draft->invoice);
     draft->position = 0;
     for (size_t i = 0, mark = call->arena->used; i < draft->invoice.bookings_count; i++, call->arena->used = mark)

@@ -65,8 +65,10 @@ struct invoice_payer invoice_payer_enter (
         result.payer =
             settlement_payer (settlement, buyer_name, request->has_payer_id ? result.payer : covered->number);
     const bool guesses = has_ids && result.payer == covered->number && !request->has_payments;
-    if (guesses)
+    if (guesses) { /* it may be another firm, which must not be taken for a bad debtor */
         result.payer = replaced_payer (account, covered->number);
+        (void) account_recover (account, ACCOUNT_OF_PAYER (result.payer), UINT64_MAX);
+    }
     for (size_t f = 1; f < account->funds_count && has_ids; f++) {
         const struct payment *payment = &settlement->payments[f - 1];
         const bool is_known = request->has_payments || payment->has_payer_id;
@@ -74,7 +76,10 @@ struct invoice_payer invoice_payer_enter (
             assign (settlement, f, result.payer, stores);
             result.named++;
         }
-        result.is_unclear[f] = (crosses (account, f, covered->number, result.payer, is_known) && !is_known) ||
+        const bool has_crossed = crosses (account, f, covered->number, result.payer, is_known);
+        result.frees_money |=
+            payment->way != PAY_WAY_DESK && ((has_crossed && is_known) || is_named (request, payment));
+        result.is_unclear[f] = (has_crossed && !is_known) ||
                                (guesses && account_paid_by (account, ACCOUNT_OF_PAYER (result.payer), f) +
                                                    account_paid_by (account, ACCOUNT_CREDIT_OF (result.payer), f) >
                                                0);

@@ -22,8 +22,15 @@ static void show (struct service_call *call, struct invoice *invoice, bool with_
     if (call->rules < RULES_4)
         return;
     invoice->has_unpaid_minor = invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by;
-    for (size_t i = 0; invoice->has_unpaid_minor && i < invoice_bookings_count (invoice); i++)
-        invoice->unpaid_minor += settlement_unpaid (call, invoice, invoice_about (invoice, i));
+    for (size_t i = 0; invoice->has_unpaid_minor && i < invoice_bookings_count (invoice); i++) {
+        const uint64_t claim = settlement_claim (call, invoice, invoice_about (invoice, i)),
+                       unpaid = claim > 0 && call->rules >= RULES_6
+                                    ? settlement_unpaid (call, invoice, invoice_about (invoice, i))
+                                    : claim;
+        invoice->unpaid_minor += unpaid;
+        invoice->written_off_minor += claim - unpaid;
+    }
+    invoice->has_written_off_minor = invoice->written_off_minor > 0;
     if (rights_may (call, &invoice->provider, RIGHT_BOOKINGS))
         invoice_show_mails (call, invoice);
     if (with_logo)

@@ -154,7 +154,8 @@ struct settlement *pay_settlement (struct service_call *call, const struct payme
 /* After the payment was stored: goes on with what it is for, and brings *payment up to date. */
 void pay_settle (struct service_call *call, struct settlement *settlement, struct payment *payment);
 /* What payers with separate invoices have yet to pay the provider. */
-uint64_t pay_separate_due (struct service_call *call, const struct pay_about *about, const struct id *provider);
+uint64_t pay_separate_due (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, bool with_bad_debts);
 
 /* ---- pay_create.c, pay_tip.c */
 
@@ -184,6 +185,7 @@ bool pay_lines_choose (
 
 /* Whose the lines of a new invoice become in one booking. */
 struct invoice_payer {
+    bool frees_money; /* that goes back to a card or wallet without anybody's hand */
     uint64_t payer;
     size_t named; /* payments that the request names */
     bool is_unclear[ACCOUNT_FUNDS_MAX];

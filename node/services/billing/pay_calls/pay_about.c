@@ -119,15 +119,17 @@ void pay_about_bill (
     bill_count (call, bill);
 }
 
-uint64_t pay_separate_due (struct service_call *call, const struct pay_about *about, const struct id *provider)
+uint64_t pay_separate_due (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, bool with_bad_debts)
 {
     size_t mark = call->arena->used;
     struct key at = key_entity (TABLE_INVOICE_OF, &about->id);
     if (!rows_next (call->state, at, &at))
         return 0;
     const struct account_state *account = &settlement_open (call, pay_about_booking (about), provider)->account;
-    uint64_t due_minor = account_sum (account, ACCOUNT_SOLD, account_due) -
-                         account_sum (account, ACCOUNT_OF_PAYER (ACCOUNT_GUEST), account_due);
+    account_measure *measure = with_bad_debts ? account_claim : account_due;
+    uint64_t due_minor =
+        account_sum (account, ACCOUNT_SOLD, measure) - account_sum (account, ACCOUNT_OF_PAYER (ACCOUNT_GUEST), measure);
     call->arena->used = mark;
     return due_minor;
 }

@@ -39,6 +39,8 @@ static void add_up (const struct bill *bill, struct bill *all)
     all->has_separate_due_minor = all->separate_due_minor > 0;
     add_amount (&all->written_off_minor, bill->written_off_minor);
     all->has_written_off_minor = all->written_off_minor > 0;
+    add_amount (&all->debt_minor, bill->debt_minor);
+    all->has_debt_minor = all->debt_minor > 0;
     all->open = all->open || bill->open;
 }
 
@@ -72,6 +74,14 @@ static bool is_coming_joint (struct service_call *call, const struct pay_about *
            (booked->has_whole || booked->has_withdrawn || joint_providers (call, booked).count > 1);
 }
 
+static uint64_t debts_to (const struct bill *bill, const struct booking_debt *debts, size_t count)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < count; i++)
+        sum += id_equal (&debts[i].provider, &bill->provider) ? debts[i].amount_minor : 0;
+    return sum;
+}
+
 /* Those of the providers that the caller may see. False after refusing. */
 static bool add_bills (struct service_call *call, const struct pay_about *about, struct txn_bills_reply *all)
 {
@@ -89,10 +99,13 @@ static bool add_bills (struct service_call *call, const struct pay_about *about,
                 : pay_deposit_due (call, about, &bill->provider);
         bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
         bill->separate_due_minor =
-            call->rules >= RULES_5 && bill->due_minor > 0 ? pay_separate_due (call, about, &bill->provider) : 0;
+            call->rules >= RULES_5 && bill->due_minor > 0 ? pay_separate_due (call, about, &bill->provider, false) : 0;
         bill->has_separate_due_minor = bill->separate_due_minor > 0;
         bill->deductible_minor = folio_deductible (call, &about->reservation, &bill->provider);
         bill->has_deductible_minor = bill->deductible_minor > 0;
+        bill->debt_minor = debts_to (bill, about->reservation.debts, about->reservation.debts_count) +
+                           debts_to (bill, about->order.debts, about->order.debts_count);
+        bill->has_debt_minor = bill->debt_minor > 0;
     }
     return true;
 }
@@ -188,8 +201,8 @@ static void hide_newer (const struct service_call *call, struct bill *bill)
 {
     if (call->rules >= RULES_6)
         return;
-    bill->has_written_off_minor = bill->has_deductible_minor = false;
-    bill->written_off_minor = 0;
+    bill->has_written_off_minor = bill->has_debt_minor = bill->has_deductible_minor = false;
+    bill->debt_minor = bill->written_off_minor = 0;
     if (call->rules >= RULES_5)
         return;
     bill->has_credit_minor = bill->has_separate_due_minor = false;

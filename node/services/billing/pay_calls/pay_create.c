@@ -190,18 +190,20 @@ static bool find_failed (struct service_call *call, const struct bill *bill, str
 static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
     const struct pay_about *about, const struct bill *bill, bool replaces, struct payment *payment)
 {
-    const uint64_t separate = payment->has_invoice ? 0 : pay_separate_due (call, about, &bill->provider);
+    const uint64_t separate =
+        payment->has_invoice ? 0 : pay_separate_due (call, about, &bill->provider, request->has_amount_minor);
     const bool guest_only = request->has_payer_id ? request->payer_id == ACCOUNT_GUEST
                             : request->has_guest_only
                                 ? request->guest_only
                                 : request->advance || (separate > 0 && !request->has_amount_minor &&
                                                           !pay_may_handle (call, about, &bill->provider));
-    uint64_t due = amount_less (bill->due_minor, guest_only ? separate : 0);
+    uint64_t due = amount_less (
+        bill->due_minor + (request->has_amount_minor ? bill->written_off_minor : 0), guest_only ? separate : 0);
     struct under_way begun = under_way (call, bill);
     uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
-    due = amount_less (due + (request->has_amount_minor ? bill->written_off_minor : 0), pending);
+    due = amount_less (due, pending);
     next = amount_less (next, pending);
     payment->has_payer_id = request->has_payer_id;
     if (request->payer_id != ACCOUNT_GUEST || request->has_bill_lines) {

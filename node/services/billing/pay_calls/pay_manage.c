@@ -1,5 +1,5 @@
 /* What people do to a payment: Cancel, Refund, Resolve. */
-#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay_move.h"
 
 #include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
@@ -138,6 +138,7 @@ static void refund_amount (
     const bool names_lines = request->has_bill_line || request->tip,
                is_goodwill = names_lines || amount_minor > payment_credit (payment);
     maitre_assert (fund > 0);
+    const struct pay_debts debts = pay_debts_paid (settlement, fund);
     if (names_lines)
         amount_minor = account_allow (account, fund, lines,
             pay_choose_amount (call, request->amount_minor, account_paid_by (account, lines, fund),
@@ -150,7 +151,10 @@ static void refund_amount (
     if (!names_lines && payment->way != PAY_WAY_DESK && payment->guest_only && amount_minor == payment_held (payment))
         for (uint64_t payer = ACCOUNT_GUEST; account_next_payer (account, &payer);)
             account_release (account, fund, payer, UINT64_MAX);
+    account_refund (account, fund, amount_minor);
+    const struct pay_debts left = pay_debts_paid (settlement, fund);
     promise_refund (settlement, fund, amount_minor);
+    pay_debts_refund (call, &debts, &left);
 }
 
 void pay_refund_apply (struct service_call *call)

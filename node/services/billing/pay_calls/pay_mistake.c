@@ -83,14 +83,16 @@ static void reverse_entered (struct service_call *call, struct payment *payment,
     const size_t mark = call->arena->used;
     struct settlement *settlement = settlement_open (call, pay_about_booking (about), &payment->provider);
     const size_t fund = settlement_fund (settlement, &payment->payment);
-    const bool refunds_stand = call->rules >= RULES_6 && !request->with_refunds && has_left_a_trace (payment) &&
+    const bool refunds_stand = call->rules >= RULES_6 &&
+                               (request->has_with_refunds ? !request->with_refunds : has_left_a_trace (payment)) &&
                                !settlement->is_frozen,
                has_tip = !payment->has_step || payment->step.kind != PAY_STEP_KIND_VOID;
     const uint64_t left = payment->state == PAY_STATE_CAPTURED ? payment_held (payment) : payment->amount_minor;
     payment->debt_minor = refunds_stand ? payment->refunded_minor : payment->moved_minor;
     payment->has_debt_minor = payment->debt_minor > 0;
-    if (!may_change (
-            call, payment, has_left_a_trace (payment) || account_allowed_by (&settlement->account, fund) > 0) ||
+    if (!may_change (call, payment,
+            has_left_a_trace (payment) || payment->has_debt_minor ||
+                account_allowed_by (&settlement->account, fund) > 0) ||
         (payment->has_debt_minor && !pay_debt_check (call, about, payment, payment->debt_minor)))
         return;
     struct change_record change = pay_change_of (payment, CHANGE_KIND_REVERSED_PAYMENT);
@@ -113,6 +115,23 @@ static void reverse_entered (struct service_call *call, struct payment *payment,
     call->holds_credit = false;
     if (payment->has_debt_minor && !call->damaged)
         pay_debt_post (call, &about->id, debt, (int64_t) payment->debt_minor);
+    settlement = payment->has_recovered_minor ? pay_settlement (call, payment) : NULL;
+    if (settlement == NULL)
+        return;
+    settlement->actor = &call->principal.id;
+    (void) account_write_off (&settlement->account, change.has_payer ? ACCOUNT_OF_PAYER (debt.payer) : ACCOUNT_SOLD,
+        payment->recovered_minor);
+    settlement_close (settlement);
+}
+
+static void reverse_moved (struct service_call *call, const struct payment *payment)
+{
+    if (!may_change (call, payment, payment_held (payment) > 0))
+        return;
+    pay_move_back (call, payment);
+    if (!call->answered)
+        pay_record_change (
+            call, pay_change_of (payment, CHANGE_KIND_REFUND), &payment->provider, payment_held (payment), 0);
 }
 
 void pay_reverse_apply (struct service_call *call)
@@ -130,8 +149,8 @@ void pay_reverse_apply (struct service_call *call)
     }
     if (!payment.has_moved_from)
         reverse_entered (call, &payment, &about);
-    else if (may_change (call, &payment, payment_held (&payment) > 0))
-        pay_move_back (call, &payment);
+    else
+        reverse_moved (call, &payment);
     if (!call->answered && !call->damaged && payment_load (call, &request->payment, &payment))
         pay_answer (call, &payment);
 }

@@ -2,6 +2,8 @@
 
 #include "node/services/base/ids.h"
 
+#define MOVES_MAX 64 /* that one reversal follows; the money of further ones becomes a debt */
+
 uint64_t pay_payer_in (const struct settlement *source, uint64_t payer, const struct id *target)
 {
     const size_t mark = source->call->arena->used;
@@ -78,7 +80,11 @@ static struct id enter (struct service_call *call, const struct pay_move *move, 
         .has_payer_id = like.has_payer_id || move->target_payer != ACCOUNT_GUEST,
         .payer_id = move->target_payer,
         .has_moved_from = true,
-        .moved_from = move->from, .has_moved_payment = !like.on_bill, .moved_payment = like.payment,
+        .moved_from = move->from,
+        .has_moved_payment = !like.on_bill,
+        .moved_payment = like.payment,
+        .has_from_deposit = move->is_deposit,
+        .from_deposit = move->is_deposit,
         .has_on_bill = like.on_bill,
         .on_bill = like.on_bill};
     payment.has_guest_only = payment.guest_only = move->target_payer == ACCOUNT_GUEST;
@@ -202,32 +208,59 @@ static bool undo_move (struct service_call *call, const struct payment *moved)
 {
     const size_t mark = call->arena->used;
     struct payment source;
-    if (!moved->has_moved_payment || !payment_load (call, &moved->moved_payment, &source) || source.has_reversed_ms || source.moved_minor < payment_held (moved))
+    if (!moved->has_moved_payment || !payment_load (call, &moved->moved_payment, &source) || source.has_reversed_ms ||
+        source.moved_minor < payment_held (moved))
         return false;
     struct settlement *settlement = pay_settlement (call, moved);
     if (settlement != NULL)
-        withdraw (settlement, &(struct pay_move){.to = moved->moved_from, .payer = ACCOUNT_UNKNOWN}, *moved, payment_held (moved));
+        withdraw (settlement, &(struct pay_move){.to = moved->moved_from, .payer = ACCOUNT_UNKNOWN}, *moved,
+            payment_held (moved));
     call->arena->used = mark;
+    if (moved->from_deposit)
+        pay_use_deposit (call, &moved->moved_from, &moved->provider, -(int64_t) payment_held (moved));
     restore (call, &moved->moved_payment, payment_held (moved));
     return true;
 }
 
+/* Appends the payments that have got money of that one, as far as there is room. */
+static size_t list_moves (struct service_call *call, struct id source, struct id *list, size_t count)
+{
+    const size_t start = call->arena->used;
+    struct payment payment, *all;
+    const size_t steps = payment_load (call, &source, &payment) ? payment.steps_count : 0, mark = call->arena->used;
+    for (size_t i = 0; i < steps; i++, call->arena->used = mark) {
+        const struct id *target = &payment.steps[i].moved_to;
+        size_t first = 0;
+        while (!id_equal (&payment.steps[first].moved_to, target))
+            first++;
+        if (first < i || !payment.steps[i].has_moved_to)
+            continue;
+        for (size_t k = payments_of (call, target, pay_about_load (call, target)->kind, &all);
+             k-- > 0 && count < MOVES_MAX;)
+            if (id_equal (&all[k].moved_payment, &source))
+                list[count++] = all[k].payment;
+    }
+    call->arena->used = start;
+    return count;
+}
+
 void pay_move_undo_all (struct service_call *call, const struct payment *source)
 {
-    for (size_t i = 0, mark = call->arena->used; i < source->steps_count; i++, call->arena->used = mark) {
-        const struct id *target = &source->steps[i].moved_to;
-        struct payment *all, now;
-        for (size_t k = source->steps[i].has_moved_to ? payments_of (call, target, pay_about_load (call, target)->kind, &all) : 0; k-- > 0;)
-            if (id_equal (&all[k].moved_payment, &source->payment) && payment_load (call, &all[k].payment, &now) && payment_held (&now) > 0)
-                (void) undo_move (call, &now);
-    }
+    struct id list[MOVES_MAX] = {source->payment};
+    struct payment moved;
+    size_t count = 1;
+    for (size_t i = 0; i < count && count < MOVES_MAX; i++)
+        count = list_moves (call, list[i], list, count);
+    for (const size_t mark = call->arena->used; count-- > 1; call->arena->used = mark)
+        if (payment_load (call, &list[count], &moved) && payment_held (&moved) > 0)
+            (void) undo_move (call, &moved);
 }
 
 void pay_move_back (struct service_call *call, const struct payment *payment)
 {
     if (undo_move (call, payment))
- return;
-const size_t mark = call->arena->used;
+        return;
+    const size_t mark = call->arena->used;
     const struct settlement *settlement = pay_settlement (call, payment);
     struct pay_move move = {.provider = payment->provider, .from = payment->about, .to = payment->moved_from};
     if (settlement == NULL ||
@@ -241,13 +274,16 @@ const size_t mark = call->arena->used;
 
 void pay_move_recall (struct service_call *call, struct payment *payment, uint64_t amount_minor)
 {
-    const struct booking_debt debt = {.provider = payment->provider, .payment = payment->payment, .payer = payment->payer_id};
+    const struct booking_debt debt = {
+        .provider = payment->provider, .payment = payment->payment, .payer = payment->payer_id};
     amount_minor = amount_min (amount_minor, payment->moved_minor);
-    if (!pay_debt_fits (call, pay_about_load (call, &payment->about), payment, amount_minor))
-        return;
     call->holds_credit = true;
-    pay_debt_post (call, &payment->about, debt, (int64_t) amount_minor);
-    restore (call, &debt.payment, amount_minor);
+    if (pay_debt_fits (call, pay_about_load (call, &payment->about), payment, amount_minor)) {
+        pay_debt_post (call, &payment->about, debt, (int64_t) amount_minor);
+        restore (call, &debt.payment, amount_minor);
+    } else {
+        pay_move_undo_all (call, payment);
+    }
     (void) payment_load (call, &debt.payment, payment);
     call->holds_credit = false;
 }

@@ -16,6 +16,7 @@ struct pay_move {
     struct id provider, from, to;
     uint64_t payer, target_payer;
     uint64_t invoice; /* that the money is for, or 0 */
+    bool is_deposit;
 };
 
 /* ---- pay_move.c */
@@ -44,8 +45,9 @@ void pay_move_recall (struct service_call *call, struct payment *payment, uint64
 void pay_move_pool (struct service_call *call, const struct invoice_ref *ref);
 /* Restores invariants 3 and 4 for call->linked. */
 service_apply pay_move_linked;
-/* The provider's tables no longer cost their deposit, which becomes credit. */
-void pay_use_deposit (struct service_call *call, const struct id *about, const struct id *provider);
+/* The provider's tables cost so much less, at most their deposit, which becomes credit. It may be negative. */
+void pay_use_deposit (
+    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor);
 /* Ends call->holds_credit, and refunds what the booking has left. */
 void pay_release_credit (struct service_call *call, const struct id *about, const struct id *provider);
 
@@ -58,5 +60,14 @@ bool pay_debt_check (
     struct service_call *call, const struct pay_about *about, const struct payment *payment, uint64_t amount_minor);
 /* Adds the amount, which may be negative, to the booking's debt for that payment. */
 void pay_debt_post (struct service_call *call, const struct id *id, struct booking_debt debt, int64_t amount_minor);
+
+/* What a fund has paid of each bill that its booking has taken over, by that bill's own payment. */
+struct pay_debts {
+    size_t count;
+    struct bill_share list[RESERVATION_DEBTS_COUNT_MAX];
+};
+struct pay_debts pay_debts_paid (const struct settlement *settlement, size_t fund);
+/* Refunds the differences in those bookings, which have the sale and its VAT. That lowers the debts. */
+void pay_debts_refund (struct service_call *call, const struct pay_debts *before, const struct pay_debts *after);
 
 #endif

@@ -18,47 +18,38 @@ void pay_move_pool (struct service_call *call, const struct invoice_ref *ref)
         }
 }
 
-/* `last` is the invoice that was pooled last, and has not had a refund since. */
-static void follow_links (struct service_call *call, const struct settlement *settlement, struct invoice_ref *last)
+static void lower_debts (struct service_call *call, const struct account_link *link)
 {
-    const struct account_state *account = &settlement->account;
-    for (size_t f = 1; f < account->funds_count; f++) {
+    const struct settlement *settlement = settlement_load (call, &link->about, 0, &link->provider);
+    for (size_t f = 1; settlement != NULL && f < settlement->account.funds_count; f++) {
         const struct payment *payment = &settlement->payments[f - 1];
-        if (!payment->on_bill || payment_refunding (payment) == 0)
-            continue;
         const struct pay_move move = {
             .provider = payment->provider, .from = payment->about, .to = payment->moved_from, .payer = ACCOUNT_UNKNOWN};
-        pay_move_payment (call, &move, &payment->payment, payment_refunding (payment));
-        last->number = 0;
-    }
-    for (size_t i = 0; i < account->invoices_count; i++) {
-        const struct invoice_covered *covered = &account->invoices[i].covered;
-        if (!covered->pooled || (covered->number == last->number && id_equal (&covered->provider, &last->provider)))
-            continue;
-        *last = (struct invoice_ref){covered->provider, covered->number};
-        pay_move_pool (call, last);
+        if (payment->on_bill && payment_refunding (payment) > 0)
+            pay_move_payment (call, &move, &payment->payment, payment_refunding (payment));
     }
 }
 
 void pay_move_linked (struct service_call *call)
 {
-    struct invoice_ref last = {.number = 0};
-    for (size_t i = 0, mark = call->arena->used; i < call->linked->count && !call->damaged;
-         i++, call->arena->used = mark) {
-        if (deleted_has (call->state, &call->linked->list[i].provider)) /* its other bookings may be gone */
+    for (const size_t mark = call->arena->used; call->linked->done < call->linked->count && !call->damaged;
+         call->arena->used = mark) {
+        const struct account_link *link = &call->linked->list[call->linked->done++];
+        if (deleted_has (call->state, &link->provider)) /* its other bookings may be gone */
             continue;
-        const struct settlement *settlement =
-            settlement_load (call, &call->linked->list[i].about, 0, &call->linked->list[i].provider);
-        if (settlement != NULL)
-            follow_links (call, settlement, &last);
+        if (link->invoice != 0)
+            pay_move_pool (call, &(struct invoice_ref){link->provider, link->invoice});
+        else
+            lower_debts (call, link);
     }
 }
 
-void pay_use_deposit (struct service_call *call, const struct id *about, const struct id *provider)
+void pay_use_deposit (
+    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor)
 {
     const size_t mark = call->arena->used;
     struct reservation *booked = &pay_about_load (call, about)->reservation;
-    folio_use_deposit (call, booked, provider);
+    folio_use_deposit (call, booked, provider, amount_minor);
     reserve_store_update (call, booked);
     call->arena->used = mark;
 }

@@ -106,6 +106,9 @@ static uint64_t plan (struct service_call *call, struct transfer *transfer)
                 : "this payer has less money here that can move; read the bill");
     if (transfer->source == TRANSFER_SOURCE_DEPOSIT && !request->has_amount_minor && due > 0)
         amount = amount_min (amount, due);
+    if (move->is_deposit && amount > 0 && (request->has_amount_minor ? amount : all) > due &&
+        !rights_check_waiter (call, &move->provider, RIGHT_CORRECT, "amount_minor"))
+        return 0; /* the rest would go back to the guest */
     return amount > 0 && pay_move_check (call, move, like.currency, funds, amount) &&
                    (!is_bill || pay_debt_check (call, &transfer->about, &like, amount))
                ? amount
@@ -122,7 +125,8 @@ static void carry_out (struct service_call *call, const struct pay_move *move, u
     } else {
         call->holds_credit = true;
         if (source == TRANSFER_SOURCE_DEPOSIT)
-            pay_use_deposit (call, &move->from, &move->provider);
+            pay_use_deposit (
+                call, &move->from, &move->provider, request->has_amount_minor ? (int64_t) amount_minor : INT64_MAX);
         (void) pay_move_credit (call, move, amount_minor);
         pay_release_credit (call, &move->from, &move->provider);
         pay_release_credit (call, &move->to, &move->provider);
@@ -139,13 +143,15 @@ void pay_transfer_apply (struct service_call *call)
     transfer->source = request->has_source    ? request->source
                        : request->has_payment ? TRANSFER_SOURCE_PAYMENT
                                               : TRANSFER_SOURCE_CREDIT;
+    transfer->move.is_deposit = transfer->source == TRANSFER_SOURCE_DEPOSIT;
     const bool is_correction = transfer->source <= TRANSFER_SOURCE_PAYMENT;
     if (!open_bookings (call, transfer) ||
         (is_correction && !rights_check_waiter (call, &move->provider, RIGHT_CORRECT, "about")))
         return;
     if (transfer->source == TRANSFER_SOURCE_DEPOSIT) {
         struct folio folio;
-        folio_use_deposit (call, &transfer->about.reservation, &move->provider);
+        folio_use_deposit (call, &transfer->about.reservation, &move->provider,
+            request->has_amount_minor ? (int64_t) request->amount_minor : INT64_MAX);
         folio_open (call, pay_about_booking (&transfer->about), &move->provider, &folio);
         account_settle (&transfer->settlement->account, &folio);
     }

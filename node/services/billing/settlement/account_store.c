@@ -139,11 +139,6 @@ static uint64_t unpaid_by (
     return amount_min (sum, (uint64_t) part.total_minor);
 }
 
-static uint64_t not_received (const struct account_line *line)
-{
-    return account_due (line) + line->written_off_minor;
-}
-
 uint64_t settlement_unpaid (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
     return unpaid_by (call, invoice, about, account_due);
@@ -151,14 +146,14 @@ uint64_t settlement_unpaid (struct service_call *call, const struct invoice *inv
 
 uint64_t settlement_claim (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
-    return unpaid_by (call, invoice, about, not_received);
+    return unpaid_by (call, invoice, about, account_claim);
 }
 
 uint64_t settlement_due (const struct settlement *settlement, size_t position)
 {
     const struct account_state *account = &settlement->account;
     const struct account_scope lines = ACCOUNT_ON_INVOICE (account->invoices[position].covered.number);
-    return has_rows (settlement) ? account_sum (account, lines, not_received) : convert_due (account, position);
+    return has_rows (settlement) ? account_sum (account, lines, account_claim) : convert_due (account, position);
 }
 
 /* ---- storing */

@@ -33,19 +33,28 @@ static void store_payment (struct settlement *settlement, size_t fund)
         service_store (settlement->call, &key, &payment_type, payment);
 }
 
+static void note_link (const struct settlement *settlement, uint64_t invoice)
+{
+    const struct bill *bill = &settlement->account.bill;
+    const struct account_link link = {invoice == 0 ? bill->about : (struct id){0}, bill->provider, invoice};
+    struct linked_accounts *linked = settlement->call->linked;
+    if (linked == NULL || linked->count == sizeof linked->list / sizeof *linked->list)
+        return;
+    for (size_t i = linked->done; i < linked->count; i++)
+        if (memcmp (&linked->list[i], &link, sizeof link) == 0)
+            return;
+    linked->list[linked->count++] = link;
+}
+
 static void note_links (const struct settlement *settlement)
 {
     const struct account_state *account = &settlement->account;
-    struct linked_accounts *linked = settlement->call->linked;
-    bool is_linked = false;
-    for (size_t i = 0; i < account->invoices_count; i++)
-        is_linked = is_linked || account->invoices[i].covered.pooled;
     for (size_t i = 0; i + 1 < account->funds_count; i++)
-        is_linked = is_linked || (settlement->payments[i].on_bill && payment_refunding (&settlement->payments[i]) > 0);
-    if (!is_linked || linked == NULL || linked->count == sizeof linked->list / sizeof *linked->list)
-        return;
-    linked->list[linked->count].about = account->bill.about;
-    linked->list[linked->count++].provider = account->bill.provider;
+        if (settlement->payments[i].on_bill && payment_refunding (&settlement->payments[i]) > 0)
+            note_link (settlement, 0);
+    for (size_t i = 0; i < account->invoices_count; i++)
+        if (account->invoices[i].covered.pooled)
+            note_link (settlement, account->invoices[i].covered.number);
 }
 
 static void store (struct settlement *settlement)
@@ -157,6 +166,8 @@ static void reverse (struct settlement *settlement, struct account_invoice *open
     } else if (!call->is_trial) {
         (void) invoice_reverse (
             call, &invoice, unpaid_in_all (call, &invoice), open->is_outdated ? NOTE_CHANGED : NOTE_GOODWILL);
+        if (open->is_outdated && open->covered.pooled && open->covered.separate)
+            note_link (settlement, ref.number); /* what the change frees pays the buyer's other bookings first */
         successor = open->is_outdated ? 0 : reissue (settlement, &invoice, open);
         replace_elsewhere (call, &invoice, successor, &settlement->account.bill.about);
     }

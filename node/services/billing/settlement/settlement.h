@@ -80,7 +80,7 @@ uint64_t settlement_credit_of (const struct settlement *settlement, uint64_t pay
 /* How many more payments the booking can have. */
 size_t settlement_payments_left (struct service_call *call, const struct bill *bill);
 
-/* What the payer of an open invoice has and owes in each of its bookings. */
+/* What the payer of an invoice has and owes in each of its bookings. */
 struct settlement_pool {
     size_t count;
     struct pool_booking {

@@ -123,6 +123,8 @@ bool settlement_plan_step (struct settlement *settlement, size_t f)
         return false;
     if (fund->capture_minor > 0) {
         payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, fund->capture_minor);
+        payment->has_recovered_minor = fund->recovered_minor > 0;
+        payment->recovered_minor = fund->recovered_minor;
     } else if (is_left_over (&settlement->account, fund, payment)) {
         if (payment->has_step) /* what the customer did in this very moment is voided, too */
             payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("nothing is owed any more"));

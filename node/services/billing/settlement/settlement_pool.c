@@ -46,16 +46,19 @@ bool settlement_pool_open (struct service_call *call, const struct invoice_ref *
     const size_t start = call->arena->used;
     uint64_t credit = 0, due = 0;
     struct invoice invoice;
-    pool->count = invoice_load (call, ref, &invoice) && !invoice.has_credited_by && invoice.has_payer_id
-                      ? invoice.bookings_count
-                      : 0;
+    pool->count =
+        invoice_load (call, ref, &invoice) && (!invoice.has_credited_by || invoice.separate) && invoice.has_payer_id
+            ? invoice.bookings_count
+            : 0;
     for (size_t i = 0, mark = call->arena->used; i < pool->count; i++, call->arena->used = mark) {
         struct pool_booking *booking = &pool->bookings[i];
         *booking = (struct pool_booking){.about = invoice.bookings[i].about, .payer = invoice.bookings[i].payer_id};
         const struct settlement *settlement = settlement_load (call, &booking->about, 0, &ref->provider);
         if (settlement == NULL)
             return false;
-        const uint64_t unpaid = account_sum (&settlement->account, ACCOUNT_ON_INVOICE (ref->number), account_due);
+        const uint64_t unpaid = account_sum (&settlement->account,
+            invoice.has_credited_by ? ACCOUNT_OF_PAYER (booking->payer) : ACCOUNT_ON_INVOICE (ref->number),
+            account_claim);
         credit += booking->credit_minor = unpaid == 0 ? settlement_credit_of (settlement, booking->payer) : 0;
         due += booking->due_minor = unpaid > 0 && takes_money (settlement) ? unpaid : 0;
     }

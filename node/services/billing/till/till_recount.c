@@ -3,12 +3,18 @@
 
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/base/rows.h"
+#include "schemas/runtime/checksum.h"
 
 struct takings {
-    int64_t amount_minor;
+    uint64_t balance; /* of amounts that are weighed by their currency, so that those of two do not cancel out */
     uint64_t since_ms;
     bool is_wrong;
 };
+
+static uint64_t weigh (int64_t amount_minor, struct bytes currency)
+{
+    return (uint64_t) amount_minor * (checksum64 (0, currency) | 1);
+}
 
 static void add_shifts (struct service_call *call, struct key prefix, struct takings *takings)
 {
@@ -22,7 +28,7 @@ static void add_shifts (struct service_call *call, struct key prefix, struct tak
             const struct till_line *line = &shift.lines[i];
             takings->is_wrong |=
                 line->amount_minor != line->received_minor - line->refunded_minor - line->reversed_minor;
-            takings->amount_minor += line->amount_minor;
+            takings->balance += weigh (line->amount_minor, shift.currency);
             cash_minor += line->tender == PAY_TENDER_CASH ? line->amount_minor : 0;
         }
         takings->is_wrong |=
@@ -64,9 +70,9 @@ static void recount_provider (struct service_call *call, struct recount *recount
         if (!payment_load (call, &id, &payment) || !id_equal (&payment.provider, provider))
             continue;
         compares = is_comparable (&payment, takings.since_ms);
-        takings.amount_minor -= brought_in (&payment);
+        takings.balance -= weigh (brought_in (&payment), payment.currency);
     }
-    if (takings.is_wrong || (compares && takings.amount_minor != 0))
+    if (takings.is_wrong || (compares && takings.balance != 0))
         recount_drift (recount, "a till differs from its payments", provider);
 }
 

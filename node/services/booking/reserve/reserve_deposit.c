@@ -14,7 +14,8 @@ bool reserve_deposit_is_asked (
 uint64_t reserve_deposit_unpaid (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    uint64_t deposit = stay_deposits (call, reservation, provider);
+    uint64_t deposit =
+        amount_less (stay_deposits (call, reservation, provider), folio_used_deposit (reservation, provider));
     if (deposit == 0)
         return 0;
     uint64_t needed = deposit + fee_of (reservation, provider);

@@ -29,8 +29,11 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
 /* A whole and its parts together have no more rates than the whole alone can have. */
 #define IMPOSSIBLE_RATES (RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_RATES_COUNT_MAX)
+/* Only the first half of the fees have the details of a charge (stay/fee.c). */
+#define IMPOSSIBLE_FEE_BYTES (RESERVATION_FEES_COUNT_MAX / 2 * (NAME_TEXT_LEN_MAX + POSTED_CHARGE_ENCODED_MAX))
 #define NEVER_STORED_BYTES                                                                                             \
-    (REPLACED_BOOKING_ENCODED_MAX + RESERVATION_HOURS_COUNT_MAX * SOLD_HOURS_ENCODED_MAX +                             \
+    (CHECK_OUT_PREVIEW_ENCODED_MAX + RESERVATION_PROVIDERS_COUNT_MAX * ID_SIZE + REPLACED_BOOKING_ENCODED_MAX +        \
+        RESERVATION_HOURS_COUNT_MAX * SOLD_HOURS_ENCODED_MAX +                                                         \
         RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                              \
         RESERVATION_GUESTS_COUNT_MAX * REGISTERED_GUEST_ENCODED_MAX +                                                  \
         RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
@@ -40,7 +43,8 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         RESERVATION_TERMS_COUNT_MAX * RESERVE_TERMS_ENCODED_MAX +                                                      \
         RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
 _Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX -
-                       IMPOSSIBLE_RATES * RESERVE_RATE_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES - NEVER_STORED_BYTES <=
+                       IMPOSSIBLE_RATES * RESERVE_RATE_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES - IMPOSSIBLE_FEE_BYTES -
+                       NEVER_STORED_BYTES <=
                    STATE_VALUE_BYTES_MAX,
     "a reservation is a value of the state");
 

@@ -64,6 +64,7 @@ static struct reservation_fee *entry_for (struct reservation *reservation, struc
     if (reservation->fees_count >= NAMED_FEES_MAX) {
         fee.name = (struct bytes){0};
         fee.number = 0;
+        fee.has_posted = false;
     }
     for (size_t i = 0; i < reservation->fees_count; i++) {
         struct reservation_fee *entry = &reservation->fees[i];

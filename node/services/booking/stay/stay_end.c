@@ -192,7 +192,9 @@ void stay_keep_charges (struct service_call *call, const struct reservation *bef
                     .tax_rate = line->tax_rate,
                     .name = line->name,
                     .number = call->rules >= RULES_5 ? line->number : 0,
-                    .tip = line->tip});
+                    .tip = line->tip,
+                    .has_posted = call->rules >= RULES_6 && !line->has_sum,
+                    .posted = {line->offer, line->first, line->quantity, line->posted_ms}});
     }
 }
 

@@ -94,7 +94,8 @@ function State({ invoice }: { invoice: Invoice }) {
   const { unpaid_minor: unpaid, due_day: due = invoice.day } = invoice;
   if (invoice.credited_by) return <Badge>{t("Reversed")}</Badge>;
   if (unpaid === undefined) return null;
-  if (unpaid === 0) return <Badge tone="success">{t("Paid")}</Badge>;
+  if (unpaid === 0 && invoice.written_off_minor) return <Badge>{t("Written off")}</Badge>;
+if (unpaid === 0) return <Badge tone="success">{t("Paid")}</Badge>;
   const amount = money(unpaid, invoice.currency);
   return due < today(zone) ? (
     <Badge tone="danger">{t("{amount} overdue", { amount })}</Badge>

@@ -27,7 +27,7 @@ export function Mistake({
   const isEntered = hasPayers && !moved_from;
   const save = async () => {
     if (truth === "none")
-      await write("post", "/v1/payments/{id}/reverse", { id }, { with_refunds: withRefunds || undefined });
+      await write("post", "/v1/payments/{id}/reverse", { id }, { with_refunds: isEntered ? withRefunds : undefined });
     else await write("post", "/v1/payments/{id}/correct", { id }, { tender: truth });
     onClose();
   };

@@ -32,7 +32,7 @@ export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments
       text: t("Move the credit of {amount} ({whose})", { amount: shown(payer.credit_minor), whose: payerName(payer) }),
       request: { source: "credit", payer_id: payer.payer_id },
     });
-  if (payers.some(one => one.payer_id === 0 && one.due_minor > 0)) {
+  if (payers.some(one => one.due_minor > 0)) {
     choices.push({
       text: t("Put this on the bill of a room or another booking"),
       incoming: true,
@@ -54,29 +54,32 @@ export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments
 
 export function Transfer({
   bill,
-  choices: offered,
+  payers, choices: offered,
   onClose,
 }: {
   bill: Schemas["Bill"];
-  choices: Choice[];
+  payers: Payer[]; choices: Choice[];
   onClose: () => void;
 }) {
   const provider = useProvider();
   const [choices] = useState(offered); // a colleague's change must not shift what is chosen
   const [chosen, setChosen] = useState("0");
-  const [text, setText] = useState("");
+  const [payer, setPayer] = useState("0");
+const [text, setText] = useState("");
   const [other, setOther] = useState("");
   const [amount_minor, setAmount] = useState<number | undefined>(undefined);
   const query = useOtherBookings(text, MATCHES_MAX + 2);
   const choice = choices[Number(chosen)];
   const found = (query.data ?? []).filter(({ id, isOrder }) => id !== bill.about && !(isOrder && choice?.incoming));
-  const move = async () => {
+  const asksPayer = payers.length > 1 && choice?.request.payer_id === undefined;
+const whose = asksPayer ? { [choice?.incoming ? "target_payer_id" : "payer_id"]: Number(payer) } : {};
+const move = async () => {
     const [about, target] = choice?.incoming ? [other, bill.about] : [bill.about, other];
     const moved = await write(
       "post",
       "/v1/bills/{about}/transfer",
       { about },
-      { ...choice?.request, target, amount_minor, provider: provider.id },
+      { ...choice?.request, ...whose, target, amount_minor, provider: provider.id },
     );
     toast(t("{amount} is moved.", { amount: money(moved.amount_minor, moved.currency) }));
     onClose();
@@ -90,7 +93,8 @@ export function Transfer({
           value={chosen}
           onChange={setChosen}
         />
-        <TextField
+        {asksPayer && <RadioGroup<string> label={t("Whose share")} options={payers.map(one => [String(one.payer_id), payerName(one)] as const)} value={payer} onChange={setPayer} />}
+<TextField
           label={t("Find the other booking")}
           placeholder={t("Name or reference")}
           type="search"
