@@ -32,14 +32,14 @@ static uint32_t majority_sync_ms (const struct shard *self)
     return others_ms > own_ms ? others_ms : own_ms;
 }
 
-/* A follower knows it only from the nodes' reports. */
+/* A follower knows it only from the nodes' reports, and gets none from a node that it cannot reach itself. */
 static bool leader_reaches (const struct shard *self, uint32_t leader_node, const struct raft_member *member)
 {
     const struct leadership_node *leader = &self->view->nodes[leader_node], *node = node_of (self, member);
     if (leader == own_node (self))
         return !node->is_unreachable;
     bool is_cut_off = leader->far_end == member->node || (leader->broken_links > 1 && node->broken_links > 0);
-    return node == leader || (!node->is_silent && !is_cut_off);
+    return node == leader || (!node->is_silent && !node->is_unreachable && !is_cut_off);
 }
 
 bool shard_lacks_room (const struct shard *self, uint32_t leader_node)

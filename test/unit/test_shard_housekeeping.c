@@ -324,6 +324,16 @@ static void test_shard_housekeeping__a_broken_link_is_not_mended_by_silence (voi
     shard_world_settle (w);
 }
 
+static void test_shard_housekeeping__a_full_follower_counts_on_no_unreachable_one (void **state)
+{
+    (void) state;
+    crash_until_led_by (1);
+    w->view = (struct leadership_view){.has_trouble = true, .nodes[2].is_full = true};
+    assert_false (shard_lacks_room (w->nodes[2].shard, 1));
+    w->view.nodes[3].is_unreachable = true;
+    assert_true (shard_lacks_room (w->nodes[2].shard, 1));
+}
+
 static void test_shard_housekeeping__balance_stops_when_told (void **state)
 {
     (void) state;
@@ -443,6 +453,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_shard_housekeeping__an_idle_leader_sleeps, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__leadership_goes_to_rank_0, set_up_balanced, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__a_full_follower_counts_on_no_unreachable_one, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_broken_link_is_not_mended_by_silence, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
