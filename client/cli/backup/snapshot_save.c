@@ -19,6 +19,7 @@
 #define WAIT_S 60
 #define NOTE_MS 5000
 #define CALL_MS 10000
+#define OPEN_MS_MAX 60000
 #define LOOK_MS 100
 #define SHOW_MS 5000
 #define WEBHOOK_KEY_BYTES 36
@@ -157,7 +158,9 @@ static enum step open_image (struct save *save, uint32_t shard, int *code)
         return STEP_AGAIN;
     }
     maitre_call_options_init (&options);
-    options.deadline_ms = CALL_MS;
+    /* The node first writes its state back, which takes a dozen syncs or more. */
+    const uint64_t half_ms = save->options->wait_ms / 2;
+    options.deadline_ms = (uint32_t) (half_ms < CALL_MS ? CALL_MS : half_ms < OPEN_MS_MAX ? half_ms : OPEN_MS_MAX);
     options.attempts_max = 1;
     options.node = leader;
     if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &request, &options, (void **) &reply) != MAITRE_OK)

@@ -14,6 +14,7 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define CALL_MS 10000
+#define OPEN_MS 30000 /* a slow disk has to write the state back first */
 #define COUNT_MS 600000
 #define TRIES 100 /* with a pause between them: a shard that changes its leader */
 
@@ -174,7 +175,7 @@ static enum maitre_status open_image (struct reconcile *all, uint32_t shard)
     enum maitre_status status = find_leader (all, shard);
     if (status != MAITRE_OK)
         return status;
-    status = ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &open, all->node, CALL_MS, &reply);
+    status = ask (all, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &open, all->node, OPEN_MS, &reply);
     if (status == MAITRE_OK)
         free (reply);
     return status;

@@ -126,8 +126,11 @@ static void require_image (struct sim_client *client, struct backup_image *image
 void operator_require_backup (struct sim_client *client)
 {
     struct buffer data = {0};
+    const uint32_t deadline_ms = client->deadline_ms;
+    client->deadline_ms = BACKUP_US / SIM_MS; /* as long as "maitre snapshot save" waits for an image */
     for (uint32_t shard = 0; shard <= fleet.busy_shards; shard++)
         require_image (client, &(struct backup_image){.shard = shard}, &data);
+    client->deadline_ms = deadline_ms;
     buffer_close (&data);
 }
 
