@@ -36,7 +36,7 @@ static void store_payment (struct settlement *settlement, size_t fund)
 static void note_link (const struct settlement *settlement, uint64_t invoice)
 {
     const struct bill *bill = &settlement->account.bill;
-    const struct account_link link = {invoice == 0 ? bill->about : (struct id){0}, bill->provider, invoice};
+    const struct account_link link = {invoice == 0 ? bill->about : (struct id){{0}}, bill->provider, invoice};
     struct linked_accounts *linked = settlement->call->linked;
     if (linked == NULL || linked->count == sizeof linked->list / sizeof *linked->list)
         return;

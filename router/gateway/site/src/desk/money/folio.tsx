@@ -94,7 +94,9 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
                 </ul>
               )}
               <Invoices about={about} canIssue={bill.owed_minor > 0} />
-              {moving && <Transfer bill={bill} payers={payers ?? []} choices={choices} onClose={() => setMoving(false)} />}
+              {moving && (
+                <Transfer bill={bill} payers={payers ?? []} choices={choices} onClose={() => setMoving(false)} />
+              )}
               {paying && (
                 <TakePayment
                   bill={bill}

@@ -95,7 +95,7 @@ function State({ invoice }: { invoice: Invoice }) {
   if (invoice.credited_by) return <Badge>{t("Reversed")}</Badge>;
   if (unpaid === undefined) return null;
   if (unpaid === 0 && invoice.written_off_minor) return <Badge>{t("Written off")}</Badge>;
-if (unpaid === 0) return <Badge tone="success">{t("Paid")}</Badge>;
+  if (unpaid === 0) return <Badge tone="success">{t("Paid")}</Badge>;
   const amount = money(unpaid, invoice.currency);
   return due < today(zone) ? (
     <Badge tone="danger">{t("{amount} overdue", { amount })}</Badge>

@@ -54,26 +54,28 @@ export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments
 
 export function Transfer({
   bill,
-  payers, choices: offered,
+  payers,
+  choices: offered,
   onClose,
 }: {
   bill: Schemas["Bill"];
-  payers: Payer[]; choices: Choice[];
+  payers: Payer[];
+  choices: Choice[];
   onClose: () => void;
 }) {
   const provider = useProvider();
   const [choices] = useState(offered); // a colleague's change must not shift what is chosen
   const [chosen, setChosen] = useState("0");
   const [payer, setPayer] = useState("0");
-const [text, setText] = useState("");
+  const [text, setText] = useState("");
   const [other, setOther] = useState("");
   const [amount_minor, setAmount] = useState<number | undefined>(undefined);
   const query = useOtherBookings(text, MATCHES_MAX + 2);
   const choice = choices[Number(chosen)];
   const found = (query.data ?? []).filter(({ id, isOrder }) => id !== bill.about && !(isOrder && choice?.incoming));
   const asksPayer = payers.length > 1 && choice?.request.payer_id === undefined;
-const whose = asksPayer ? { [choice?.incoming ? "target_payer_id" : "payer_id"]: Number(payer) } : {};
-const move = async () => {
+  const whose = asksPayer ? { [choice?.incoming ? "target_payer_id" : "payer_id"]: Number(payer) } : {};
+  const move = async () => {
     const [about, target] = choice?.incoming ? [other, bill.about] : [bill.about, other];
     const moved = await write(
       "post",
@@ -93,8 +95,15 @@ const move = async () => {
           value={chosen}
           onChange={setChosen}
         />
-        {asksPayer && <RadioGroup<string> label={t("Whose share")} options={payers.map(one => [String(one.payer_id), payerName(one)] as const)} value={payer} onChange={setPayer} />}
-<TextField
+        {asksPayer && (
+          <RadioGroup<string>
+            label={t("Whose share")}
+            options={payers.map(one => [String(one.payer_id), payerName(one)] as const)}
+            value={payer}
+            onChange={setPayer}
+          />
+        )}
+        <TextField
           label={t("Find the other booking")}
           placeholder={t("Name or reference")}
           type="search"
