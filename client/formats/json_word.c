@@ -400,8 +400,8 @@ bool json_value_set (
         json_object_set_new (in, field->name, array);
     }
     if (strcmp (field->name, "payments") == 0 && strcmp (word, "none") == 0)
- return true;
-if (field->type == &metadata_entry_type) {
+        return true;
+    if (field->type == &metadata_entry_type) {
         json_t *entry = metadata_word (field, word, error);
         return entry != NULL && json_array_append_new (array, entry) == 0;
     }

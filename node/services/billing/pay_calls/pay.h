@@ -199,7 +199,7 @@ struct invoice_payer invoice_payer_enter (
 /* After a report: confirms the payment's hold if the payment asks for that and enough is paid, and then loads it again. */
 void pay_confirm_hold (struct service_call *call, struct payment *payment);
 
-/* ---- pay_report.c, pay_reconcile.c, pay_refusal.c */
+/* ---- pay_report.c, pay_reconcile.c, pay_refusal.c, pay_reversal.c */
 
 /* A refused authorisation ends the payment. Any other refused step waits for the desk. */
 void pay_step_refused (struct service_call *call, struct payment *payment, const struct pay_report_request *report);
@@ -216,6 +216,9 @@ bool pay_check_reporter (struct service_call *call);
 /* A refund has come back, and is left to the desk as a refused step. Precondition: the payment has no step, or a stuck refund. */
 void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem);
 
+/* Books as much of the reversal's rest as the payment has left. */
+void pay_book_reversal (
+    struct service_call *call, struct settlement *settlement, struct payment *payment, struct pay_reversal *reversal);
 /* After money has come back: books what the reversals could not take before. The caller stores. */
 void pay_book_reversals (struct service_call *call, struct settlement *settlement, struct payment *payment);
 

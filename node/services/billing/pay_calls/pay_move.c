@@ -287,3 +287,13 @@ void pay_move_recall (struct service_call *call, struct payment *payment, uint64
     (void) payment_load (call, &debt.payment, payment);
     call->holds_credit = false;
 }
+
+void pay_use_deposit (
+    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor)
+{
+    const size_t mark = call->arena->used;
+    struct reservation *booked = &pay_about_load (call, about)->reservation;
+    folio_use_deposit (call, booked, provider, amount_minor);
+    reserve_store_update (call, booked);
+    call->arena->used = mark;
+}

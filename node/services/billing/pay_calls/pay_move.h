@@ -40,14 +40,15 @@ void pay_move_undo_all (struct service_call *call, const struct payment *source)
 /* The processor takes money of a card that has moved on. The booking gets it back as a debt. It loads the payment again. */
 void pay_move_recall (struct service_call *call, struct payment *payment, uint64_t amount_minor);
 
+/* The provider's tables cost so much less, at most their deposit, which becomes credit. It may be negative. */
+void pay_use_deposit (
+    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor);
+
 /* ---- pay_pool.c */
 
 void pay_move_pool (struct service_call *call, const struct invoice_ref *ref);
 /* Restores invariants 3 and 4 for call->linked. */
 service_apply pay_move_linked;
-/* The provider's tables cost so much less, at most their deposit, which becomes credit. It may be negative. */
-void pay_use_deposit (
-    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor);
 /* Ends call->holds_credit, and refunds what the booking has left. */
 void pay_release_credit (struct service_call *call, const struct id *about, const struct id *provider);
 

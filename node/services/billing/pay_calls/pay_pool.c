@@ -44,16 +44,6 @@ void pay_move_linked (struct service_call *call)
     }
 }
 
-void pay_use_deposit (
-    struct service_call *call, const struct id *about, const struct id *provider, int64_t amount_minor)
-{
-    const size_t mark = call->arena->used;
-    struct reservation *booked = &pay_about_load (call, about)->reservation;
-    folio_use_deposit (call, booked, provider, amount_minor);
-    reserve_store_update (call, booked);
-    call->arena->used = mark;
-}
-
 void pay_release_credit (struct service_call *call, const struct id *about, const struct id *provider)
 {
     const size_t mark = call->arena->used;

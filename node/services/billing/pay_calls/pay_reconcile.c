@@ -11,33 +11,9 @@
  *   4. A refund that the desk has marked as handed back is not booked again when the processor reports it.
  */
 #include "node/services/billing/pay_calls/pay_move.h"
-#include "node/services/billing/till/till.h"
 
 #define BY_HAND_MS                                                                                                     \
     UINT64_C (604800000) /* for so long, a refund of the same amount is the one that the desk has marked */
-
-/* Books as much of the reversal's rest as the payment has left. */
-static void withdraw (
-    struct service_call *call, struct settlement *settlement, struct payment *payment, struct pay_reversal *reversal)
-{
-    uint64_t booked =
-        amount_min (reversal->amount_minor - reversal->booked_minor, payment->captured_minor - payment->refunded_minor);
-    uint64_t covered = payment->has_step ? amount_min (booked, payment->step.amount_minor) : 0;
-    reversal->booked_minor += booked;
-    if (booked == 0)
-        return;
-    if (reversal->kind == REVERSAL_KIND_REFUND && !reversal->lost && settlement != NULL)
-        account_refund (&settlement->account, settlement_fund (settlement, &payment->payment), booked);
-    struct pay_step step = {.kind = PAY_STEP_KIND_REFUND, .amount_minor = booked};
-    payment->refunded_minor += booked;
-    ledger_enter_step (call, payment, &step);
-    reversal->receipt = settlement_money_moved (settlement, payment, &step);
-    reversal->has_receipt = reversal->receipt > 0;
-    if (payment->has_step && covered == payment->step.amount_minor)
-        payment_end (call, payment, PAY_RESULT_REFUSED, 0, payment->step.problem);
-    else if (payment->has_step)
-        payment->step.amount_minor -= covered;
-}
 
 /* The reversal takes the place of such a step. False: there is none. */
 static bool replace_step_by_hand (
@@ -56,17 +32,10 @@ static bool replace_step_by_hand (
         pay_refund_came_back (call, payment, step);
         pay_owe_refund (call, payment, step->amount_minor, step->problem);
         (void) settlement_money_moved (settlement, payment, step);
-        withdraw (call, settlement, payment, reversal);
+        pay_book_reversal (call, settlement, payment, reversal);
         return true;
     }
     return false;
-}
-
-void pay_book_reversals (struct service_call *call, struct settlement *settlement, struct payment *payment)
-{
-    for (size_t i = 0; i < payment->reversals_count && !call->damaged; i++)
-        if (!payment->reversals[i].has_returned_ms)
-            withdraw (call, settlement, payment, &payment->reversals[i]);
 }
 
 static void reinstate (
@@ -165,7 +134,7 @@ void pay_reconcile_apply (struct service_call *call)
         known = !(had && was.amount_minor == reversal->amount_minor) &&
                 replace_step_by_hand (call, settlement, &payment, reversal);
         if (!known)
-            withdraw (call, settlement, &payment, reversal);
+            pay_book_reversal (call, settlement, &payment, reversal);
     }
     bool mailed = !returned && !known && reversal->kind == REVERSAL_KIND_REFUND;
     payment_store_reversal (call, &payment, had ? &was : NULL, mailed ? reversal->receipt : 0,
