@@ -6,6 +6,7 @@
 #include "router/gateway/exchange/resource.h"
 
 #define CELL_WORK 200
+#define REPORT_COLUMNS_FIXED_AT 6 /* the cluster version: accountants import these files by their columns */
 
 /* What a spreadsheet would take for a formula, also in full width, is a text with an apostrophe in front. */
 static bool is_formula (const char *text)
@@ -89,6 +90,8 @@ static void write_row (FILE *out, const struct web_type *type, const json_t *row
         const char *name = type->fields[i].name;
         if (is_report && (strcmp (name, "decimals") == 0 || strcmp (name, "offer") == 0))
             continue; /* neither is a report's first field */
+        if (is_report && type->codec->fields[i].rules >= REPORT_COLUMNS_FIXED_AT)
+            continue;
         budget_spend (CELL_WORK);
         if (i > 0)
             fputc (',', out);
