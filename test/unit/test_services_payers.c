@@ -340,7 +340,7 @@ static void test_payers__a_reversal_writes_a_bad_debt_off_again (void **state)
     assert_int_equal (bill (stay).written_off_minor, 11000);
 }
 
-static void test_payers__a_refund_on_the_rooms_bill_reaches_the_dinner (void **state)
+static void test_payers__a_dinner_on_the_rooms_bill_is_refunded_on_its_order (void **state)
 {
     (void) state;
     const struct id stay = stay_of (1), order = dinner ();
@@ -349,7 +349,10 @@ static void test_payers__a_refund_on_the_rooms_bill_reaches_the_dinner (void **s
         CALL (&desk, INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), LIST (also, struct id, order)),
         STATUS_INVALID_ARGUMENT);
     const struct id payment = PAY (stay);
-    DO (PAY_REFUND, pay_refund, .payment = payment, SET (bill_line, 2));
+    struct pay_bill_reply reply;
+    assert_int_equal (CALL (&desk, PAY_REFUND, pay_refund, .payment = payment), STATUS_FAILED_PRECONDITION);
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){order}, &reply);
+    DO (PAY_REFUND, pay_refund, .payment = reply.payments->payment);
     expect_bill (stay, 0, 0, 2800);
     assert_int_equal (bill (stay).given_minor, 0);
     assert_int_equal (bill (order).given_minor, 2800);
@@ -452,7 +455,7 @@ int main (void)
         TEST (test_payers__pooled_credit_pays_a_bad_debt),
         TEST (test_payers__another_name_inherits_no_bad_debt),
         TEST (test_payers__a_reversal_writes_a_bad_debt_off_again),
-        TEST (test_payers__a_refund_on_the_rooms_bill_reaches_the_dinner),
+        TEST (test_payers__a_dinner_on_the_rooms_bill_is_refunded_on_its_order),
         TEST (test_payers__a_cancellation_pays_the_buyers_other_booking),
         TEST (test_payers__a_reversal_follows_its_money_through_several_bookings),
         TEST (test_payers__a_deposit_is_deducted_in_parts_and_can_come_back),

@@ -133,7 +133,7 @@ uint64_t account_allow (struct account_state *account, size_t fund, struct accou
 void account_refund (struct account_state *account, size_t fund, uint64_t amount_minor)
 {
     static const unsigned spared[] = {
-        FOLIO_TIP | FOLIO_CITY_TAX | FOLIO_DEBT, FOLIO_TIP | FOLIO_CITY_TAX, FOLIO_CITY_TAX, 0};
+        FOLIO_TIP | FOLIO_CITY_TAX | FOLIO_DEBT, FOLIO_CITY_TAX | FOLIO_DEBT, FOLIO_DEBT, 0};
     uint64_t left = amount_less (amount_minor, credit_of (account, fund));
     for (size_t i = 0; i < sizeof spared / sizeof *spared; i++)
         left -= account_allow (account, fund, (struct account_scope){.without = spared[i]}, left);

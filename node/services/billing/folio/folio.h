@@ -33,7 +33,8 @@ enum folio_trait {
     FOLIO_CITY_TAX = 16,
     FOLIO_SURPLUS = 32,  /* no posting has it: money that has paid for nothing */
     FOLIO_PROMISED = 64, /* nor this: credit whose refund can no longer be called off */
-    FOLIO_DEBT = 128,    /* no sale: money that was paid out for the guest */
+    FOLIO_DEBT = 128,    /* no sale: money that was paid out for the guest; the product 1 is another booking's bill */
+
 };
 
 struct folio_posting {
@@ -89,8 +90,7 @@ static inline bool folio_is_sum (const struct invoice_line *line)
 }
 
 struct bytes folio_debt_name (struct service_call *call, const struct booking_debt *debt);
-/* The source of its posting. */
-uint64_t folio_debt_code (const struct booking_debt *debt);
+
 /* The source and print that this charge, or sum of charges, has in a folio. */
 struct folio_posting folio_charge (const struct reserve_line *charge);
 

@@ -51,24 +51,20 @@ struct bytes folio_debt_name (struct service_call *call, const struct booking_de
     return bytes_text (service_text (call, "Bill ", reference, NULL, NULL, NULL, NULL));
 }
 
-uint64_t folio_debt_code (const struct booking_debt *debt)
-{
-    return checksum64 (0, id_bytes (&debt->payment));
-}
-
 void folio_draft_debts (struct folio_draft *draft, const struct booking_debt *debts, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        const uint64_t code = folio_debt_code (&debts[i]);
+        const uint64_t code = checksum64 (0, id_bytes (&debts[i].payment));
         if (id_equal (&debts[i].provider, &draft->folio->bill.provider))
-            folio_draft_add (draft, (struct folio_posting){.line = {.kind = INVOICE_LINE_KIND_CHARGE,
-                                                               .name = folio_debt_name (draft->call, &debts[i]),
-                                                               .first_day = debts[i].day,
-                                                               .last_day = debts[i].day,
-                                                               .quantity = 1,
-                                                               .amount_minor = (int64_t) debts[i].amount_minor},
-                                        .source = {.code = code, .traits = FOLIO_DEBT},
-                                        .print = code,
-                                        .debt = &debts[i]});
+            folio_draft_add (
+                draft, (struct folio_posting){.line = {.kind = INVOICE_LINE_KIND_CHARGE,
+                                                  .name = folio_debt_name (draft->call, &debts[i]),
+                                                  .first_day = debts[i].day,
+                                                  .last_day = debts[i].day,
+                                                  .quantity = 1,
+                                                  .amount_minor = (int64_t) debts[i].amount_minor},
+                           .source = {.code = code, .traits = FOLIO_DEBT, .product = debts[i].has_reference},
+                           .print = code,
+                           .debt = &debts[i]});
     }
 }

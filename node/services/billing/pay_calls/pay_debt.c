@@ -82,35 +82,3 @@ void pay_debt_post (struct service_call *call, const struct id *id, struct booki
         ledger_move (call, all, own, (uint64_t) -amount_minor, bill.currency, NULL);
     call->arena->used = mark;
 }
-
-struct pay_debts pay_debts_paid (const struct settlement *settlement, size_t fund)
-{
-    const struct reservation *booked = settlement->booking.reservation;
-    const struct account_state *account = &settlement->account;
-    struct pay_debts paid = {.count = booked != NULL ? booked->debts_count : 0};
-    meter_charge (paid.count * account->lines_count);
-    for (size_t k = 0; k < paid.count; k++) {
-        const uint64_t code = folio_debt_code (&booked->debts[k]);
-        paid.list[k].payment = booked->debts[k].payment;
-        for (size_t i = 0; booked->debts[k].has_reference && i < account->lines_count; i++)
-            if (account->lines[i]->sold && account->lines[i]->source.code == code)
-                paid.list[k].amount_minor += account->lines[i]->paid[fund];
-    }
-    return paid;
-}
-
-void pay_debts_refund (struct service_call *call, const struct pay_debts *before, const struct pay_debts *after)
-{
-    for (size_t k = 0, mark = call->arena->used; k < before->count; k++, call->arena->used = mark) {
-        const uint64_t amount_minor = amount_less (before->list[k].amount_minor, after->list[k].amount_minor);
-        struct payment payment;
-        struct settlement *settlement = amount_minor > 0 && payment_load (call, &before->list[k].payment, &payment)
-                                            ? pay_settlement (call, &payment)
-                                            : NULL;
-        if (settlement == NULL)
-            continue;
-        settlement->actor = &call->principal.id;
-        account_refund (&settlement->account, settlement_fund (settlement, &payment.payment), amount_minor);
-        settlement_close (settlement);
-    }
-}

@@ -1,5 +1,5 @@
 /* What people do to a payment: Cancel, Refund, Resolve. */
-#include "node/services/billing/pay_calls/pay_move.h"
+#include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
@@ -127,6 +127,11 @@ static void refund_dish (struct service_call *call, struct payment *payment, str
         pay_answer (call, payment);
 }
 
+static uint64_t paid_for_other_bill (const struct account_line *debt)
+{
+    return debt->source.product == 1 ? account_paid (debt) : 0;
+}
+
 static void refund_amount (
     struct service_call *call, const struct payment *payment, const struct pay_about *about, uint64_t amount_minor)
 {
@@ -138,23 +143,29 @@ static void refund_amount (
     const bool names_lines = request->has_bill_line || request->tip,
                is_goodwill = names_lines || amount_minor > payment_credit (payment);
     maitre_assert (fund > 0);
-    const struct pay_debts debts = pay_debts_paid (settlement, fund);
+    const struct account_scope debts = {.with = FOLIO_DEBT};
+    const uint64_t for_other_bills = account_sum (account, debts, paid_for_other_bill);
     if (names_lines)
         amount_minor = account_allow (account, fund, lines,
             pay_choose_amount (call, request->amount_minor, account_paid_by (account, lines, fund),
                 "this payment has paid less than that for this line or tip; refund less, or choose another payment"));
     if (call->answered || (is_goodwill && !rights_check_waiter (call, &payment->provider, RIGHT_CORRECT, "payment")))
         return;
-    if (is_goodwill)
-        record_refund (call, payment, payment_held (payment), payment_held (payment) - amount_minor);
+
     /* A guest who gets back all that they paid online has received no goodwill for another payer. */
     if (!names_lines && payment->way != PAY_WAY_DESK && payment->guest_only && amount_minor == payment_held (payment))
         for (uint64_t payer = ACCOUNT_GUEST; account_next_payer (account, &payer);)
             account_release (account, fund, payer, UINT64_MAX);
     account_refund (account, fund, amount_minor);
-    const struct pay_debts left = pay_debts_paid (settlement, fund);
+    if (account_sum (account, debts, paid_for_other_bill) < for_other_bills) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
+            "this includes another booking's bill, which has the sale and its VAT; refund that part there first",
+            "amount_minor");
+        return;
+    }
+    if (is_goodwill)
+        record_refund (call, payment, payment_held (payment), payment_held (payment) - amount_minor);
     promise_refund (settlement, fund, amount_minor);
-    pay_debts_refund (call, &debts, &left);
 }
 
 void pay_refund_apply (struct service_call *call)

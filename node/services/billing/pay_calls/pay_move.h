@@ -62,13 +62,4 @@ bool pay_debt_check (
 /* Adds the amount, which may be negative, to the booking's debt for that payment. */
 void pay_debt_post (struct service_call *call, const struct id *id, struct booking_debt debt, int64_t amount_minor);
 
-/* What a fund has paid of each bill that its booking has taken over, by that bill's own payment. */
-struct pay_debts {
-    size_t count;
-    struct bill_share list[RESERVATION_DEBTS_COUNT_MAX];
-};
-struct pay_debts pay_debts_paid (const struct settlement *settlement, size_t fund);
-/* Refunds the differences in those bookings, which have the sale and its VAT. That lowers the debts. */
-void pay_debts_refund (struct service_call *call, const struct pay_debts *before, const struct pay_debts *after);
-
 #endif
