@@ -192,6 +192,7 @@ bool laws_payers_have_ids (const struct laws_account *story);
 void laws_payers_act (struct laws_account *story);
 void laws_payers_try_invoice (struct laws_account *story);
 void laws_payers_try_pool (struct laws_account *story);
+void laws_payers_try_deposit (struct laws_account *story);
 void laws_payers_try_withdrawal (struct laws_account *story);
 void laws_payers_try_sales (struct laws_account *story);
 void laws_payers_try_reports (struct laws_account *story);

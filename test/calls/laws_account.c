@@ -313,8 +313,8 @@ void laws_account_check (const struct laws_account *story)
 {
     static void (*const experiments[]) (struct laws_account *) = {try_other_payer, try_refund_and_void, try_reinstating,
         try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance, try_waiving,
-        laws_payers_try_invoice, laws_payers_try_pool, laws_payers_try_withdrawal, laws_payers_try_reports,
-        laws_payers_try_sales};
+        laws_payers_try_invoice, laws_payers_try_pool, laws_payers_try_deposit, laws_payers_try_withdrawal,
+        laws_payers_try_reports, laws_payers_try_sales};
     struct laws_account copy = *story;
     laws_expect_equal (LAW_11, "the money in the till", in_till (&copy, 0), story->till_minor);
     struct calls_savepoint saved = calls_save (story->world);

@@ -153,6 +153,32 @@ void laws_payers_try_pool (struct laws_account *story)
         LAW_22, "the credit beside an unpaid invoice", (int64_t) amount_min (credit, got->invoice.unpaid_minor), 0);
 }
 
+/* A table's deposit of 40.00 is deducted, and turns out never to have come. */
+void laws_payers_try_deposit (struct laws_account *story)
+{
+    struct calls_world *world = story->world;
+    const uint64_t hash = id_hash (&story->id), hour = world->now_ms / CALLS_DAY_MS * 24 + 48;
+    const struct id tables = calls_new_id (world, hash), table = calls_new_id (world, hash),
+                    payment = calls_new_id (world, hash);
+    const uint64_t due_minor = laws_account_bill (story)->bill.due_minor;
+    if (!laws_payers_have_ids (story))
+        return;
+    (void) DO (CATALOG_PUT_OFFER, put_offer, .offer = tables, .provider = story->hotels.providers[0],
+        .kind = OFFER_KIND_TABLE, .name = BYTES_LITERAL ("Table"), .currency = BYTES_LITERAL ("GBP"),
+        SET (bucket_kind, BUCKET_KIND_HOUR), .first_bucket = hour, .last_bucket = hour + 9, .capacity = 1,
+        SET (people, 4), .has_party_price = true, .party_price = {.least_people = 2, .person_minor = 1000});
+    (void) DO (RESERVE_CREATE, reserve_create, .reservation = table, .mode = RESERVE_MODE_BOOK,
+        .items = &(struct reserve_item){tables, hour, SET (people, 4)}, .items_count = 1);
+    (void) DO (PAY_CREATE, pay_create, .payment = payment, .about = table, .way = PAY_WAY_DESK);
+    (void) DO (PAY_TRANSFER, pay_transfer, table, story->id, SET (source, TRANSFER_SOURCE_DEPOSIT),
+        SET (amount_minor, 1 + calls_below (world, 4000)));
+    (void) DO (PAY_REVERSE, pay_cancel, payment);
+    laws_expect_equal (
+        LAW_18, "what is due for the table's line", (int64_t) bill_for (story, table)->lines->due_minor, 4000);
+    laws_expect_equal (LAW_18, "the amount due without the deposit",
+        (int64_t) laws_account_bill (story)->bill.due_minor, (int64_t) due_minor);
+}
+
 /* A hotel leaves a booking with the ferry, in the ferry's shard or in another. */
 void laws_payers_try_withdrawal (struct laws_account *story)
 {

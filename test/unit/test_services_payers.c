@@ -396,7 +396,7 @@ static void test_payers__a_deposit_is_deducted_in_parts_and_can_come_back (void 
         STATUS_OK);
     DO (RESERVE_CREATE, reserve_create, .reservation = table, .mode = RESERVE_MODE_BOOK, .items = &item,
         .items_count = 1);
-    (void) PAY (table);
+    const struct id deposit = PAY (table);
     DO (PAY_TRANSFER, pay_transfer, .about = table, .target = wrong, SET (source, TRANSFER_SOURCE_DEPOSIT),
         SET (amount_minor, 2000));
     assert_int_equal (bill (table).deductible_minor, 2000);
@@ -406,6 +406,8 @@ static void test_payers__a_deposit_is_deducted_in_parts_and_can_come_back (void 
     DO (PAY_TRANSFER, pay_transfer, .about = table, .target = right, SET (source, TRANSFER_SOURCE_DEPOSIT));
     expect_bill (right, 0, 0, 0);
     expect_bill (table, 0, 0, 1200);
+    DO (PAY_REVERSE, pay_cancel, .payment = deposit); /* the recount compares the lines */
+    expect_bill (right, 2800, 0, 0);
 }
 
 static void test_payers__credit_pays_the_invoiced_part_of_a_shared_line_first (void **state)

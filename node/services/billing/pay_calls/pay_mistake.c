@@ -41,7 +41,8 @@ static bool may_change (struct service_call *call, const struct payment *payment
 {
     if (payment->state > PAY_STATE_CAPTURED || payment->has_reversed_ms || !has_effect)
         pay_refuse_state (call, payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
-            "nothing is left of this payment; check which one is meant");
+            "nothing is left of this payment; check which one is meant, or set with_refunds to false if its refund was "
+            "real");
     return !call->answered && (payment_is_stuck (payment) || pay_is_idle (call, payment)) &&
            rights_check_waiter (call, &payment->provider, RIGHT_CORRECT, "payment");
 }
@@ -145,7 +146,8 @@ void pay_reverse_apply (struct service_call *call)
         if (!may_change (call, &payment, true) || !pay_debt_check (call, &about, &payment, payment.refunded_minor))
             return;
         pay_move_undo_all (call, &payment);
-        (void) payment_load (call, &request->payment, &payment);
+        if (!pay_open_desk (call, &request->payment, &payment, &about)) /* its deposit may have come back */
+            return;
     }
     if (!payment.has_moved_from)
         reverse_entered (call, &payment, &about);
