@@ -360,6 +360,20 @@ static void test_resources__an_overdue_guest_keeps_the_room (void **state)
     assert_ok (attend (CHECK_IN, &desk, &second));
 }
 
+static void test_resources__an_overdue_guest_keeps_a_room_that_the_house_was_sold_with (void **state)
+{
+    (void) state;
+    const struct id house = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (add_units (&room, "AB"));
+    assert_ok (take (&house, "AB"));
+    struct id overdue = book (&desk, &room, today - 5, 2), family = book (&desk, &house, today, 1);
+    assert_ok (attend (CHECK_IN, &desk, &overdue));
+    assert_ok (take (&house, ""));
+    assert_refused (attend (CHECK_IN, &desk, &family), REFUSED, "UNIT_OCCUPIED");
+    assert_ok (attend (CHECK_OUT, &desk, &overdue));
+    assert_ok (attend (CHECK_IN, &desk, &family));
+}
+
 /* ---- every start and length of a night, against a list of what is in use */
 
 struct way {
@@ -497,6 +511,7 @@ int main (void)
         TEST (joined_tables_are_resources),
         TEST (bad_settings_are_refused),
         TEST (an_overdue_guest_keeps_the_room),
+        TEST (an_overdue_guest_keeps_a_room_that_the_house_was_sold_with),
         TEST (the_grid_and_the_search_offer_exactly_what_can_be_booked),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -219,8 +219,9 @@ void resource_events_store (
 const struct resource_rival *resource_guests_find (
     const struct resources *self, uint32_t unit, uint64_t now, const struct id *besides);
 
-/* Notes a problem if this item of the demand moves in where another guest has not checked out. */
-void resource_guests_check (const struct resources *self, const struct units_item *item, struct units_problem *problem);
+/* Notes a problem if this item of that reservation moves in where another guest has not checked out. */
+void resource_guests_check (
+    struct service_call *call, const struct id *id, const struct units_item *item, struct units_problem *problem);
 
 /* Before the reservation is stored: marks the rooms that its guests leave as dirty. */
 void resource_guests_leave (struct service_call *call, const struct units_demand *demand);

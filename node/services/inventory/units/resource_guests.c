@@ -82,13 +82,41 @@ const struct resource_rival *resource_guests_find (
     return NULL;
 }
 
-void resource_guests_check (const struct resources *self, const struct units_item *item, struct units_problem *problem)
+/* With the rooms that the offer has given up since this sale. */
+static const struct resources *open_as_sold (
+    struct service_call *call, const struct offer_head *head, const struct id *reservation, struct range nights)
 {
-    struct service_call *call = self->call;
-    const struct offer_head *head = &self->own.head;
-    const struct id *id = &self->demand->reservation;
+    struct resource_users users;
+    resource_users_load (call, &head->provider, &users);
+    struct resource_use use = resource_use_of (&users, &head->offer);
+    const size_t present = use.resources_count;
+    for (size_t i = 0; i < users.former_count; i++) {
+        const struct former_use *former = &users.former[i];
+        bool is_kept = false;
+        for (struct resource_kept row = {0};
+             !is_kept && id_equal (&former->offer, &head->offer) && resource_kept_next (call, former, nights, &row);)
+            is_kept = id_equal (&row.reservation, reservation);
+        if (!is_kept)
+            continue;
+        use.resources =
+            service_clone (call, use.resources, use.resources_count, former->resources_count, sizeof *use.resources);
+        for (size_t k = 0; k < former->resources_count; k++)
+            if (!resource_use_names (&use, former->resources[k]))
+                use.resources[use.resources_count++] = former->resources[k];
+    }
+    return resources_open (call, head, use.resources_count > present ? &use : NULL);
+}
+
+void resource_guests_check (
+    struct service_call *call, const struct id *id, const struct units_item *item, struct units_problem *problem)
+{
+    if (!item->arrived || item->left)
+        return;
+    const struct offer_head house = offer_head_of (call, &item->offer), *head = &house;
+    const struct resources *self =
+        offer_is_overnight (head) ? open_as_sold (call, head, id, (struct range){item->begin, item->end}) : NULL;
     struct reservation stored;
-    if (!item->arrived || item->left || !offer_is_overnight (head))
+    if (self == NULL)
         return;
     uint64_t now = calendar_bucket (call, head, call->time_ms);
     load (call, id, &stored);
@@ -108,7 +136,8 @@ void resource_guests_check (const struct resources *self, const struct units_ite
 static void leave (struct service_call *call, const struct units_demand *demand, const struct reserve_item *item)
 {
     const struct offer_head head = offer_head_of (call, &item->offer);
-    const struct resources *self = resources_open (call, &head, NULL);
+    const struct resources *self =
+        open_as_sold (call, &head, &demand->reservation, (struct range){item->first, reserve_item_end (item)});
     if (self == NULL || item->first > calendar_bucket (call, &head, call->time_ms))
         return;
     for (size_t i = 0; i < demand->count; i++)

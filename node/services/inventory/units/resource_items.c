@@ -85,8 +85,6 @@ static void check_item (struct service_call *call, const struct units_demand *de
         if (taken[i] && !has_bucket (&had, &item->offer, item->begin + i))
             *problem = (struct units_problem){
                 .verdict = UNITS_RESOURCE_TAKEN, .offer = item->offer, .bucket = item->begin + i};
-    if (problem->verdict == UNITS_FITS)
-        resource_guests_check (resources, item, problem);
 }
 
 bool resource_items_check (struct service_call *call, const struct units_demand *demand, struct units_problem *problem)
@@ -97,6 +95,8 @@ bool resource_items_check (struct service_call *call, const struct units_demand 
     for (size_t i = 0; i < count && problem->verdict == UNITS_FITS; i++) {
         if (items[i].has_use)
             check_item (call, demand, &items[i], problem);
+        if (items[i].has_use && problem->verdict == UNITS_FITS)
+            resource_guests_check (call, &demand->reservation, &items[i], problem);
         call->arena->used = mark;
     }
     return problem->verdict == UNITS_FITS;
