@@ -508,6 +508,12 @@ const routes = {
     wrong: { body: { amount_minor: 9e9 }, code: 409 } }),
   reverse_payment: async () => ({ path: `/v1/payments/${await paid ()}/reverse`, token: admin,
     wrong: { path: `/v1/payments/${nowhere}/reverse`, code: 404 } }),
+  correct_payment: async () => ({ path: `/v1/payments/${await paid ()}/correct`, token: admin, body: { tender: "terminal" },
+    wrong: { body: { tender: "imported" }, field: "tender" } }),
+  transfer_money: async () => ({ path: `/v1/bills/${await booked ()}/transfer`, token: admin, body: { target: await booked (), source: "bill" },
+    wrong: { body: {}, field: "target" }, check: (json) => assert.equal (json.due_minor, 0) }),
+  write_off: async () => ({ path: `/v1/bills/${await booked ()}/write-off`, token: admin, body: { amount_minor: 100 },
+    wrong: { body: { payer_id: 7 }, field: "payer_id" }, check: (json) => assert.equal (json.amount_minor, 100) }),
   list_folio: async () => ({ path: `/v1/folios/${await booked ()}`, token: ann.token, wrong: { path: `/v1/folios/${nowhere}`, code: 404 },
     check: (json) => assert.equal (json.entries[0].opening, true) }),
   resolve_payment: async () => {
