@@ -448,11 +448,34 @@ static void test_payers__pooled_credit_pays_a_bad_debt (void **state)
     assert_int_equal (bill (unpaid).written_off_minor, 7000);
 }
 
+static void test_payers__reinstating_takes_no_goodwill_from_another_payers_fee (void **state)
+{
+    (void) state;
+    const struct id stay = world_id (w);
+    struct reserve_item items[] = {world_item (&twin, today + 10, 2, 1), world_item (&twin, today + 5, 1, 1)};
+    patch_offer ((struct patch_offer_request){.offer = twin,
+        .has_terms = true,
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 100})}});
+    assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
+                          .items = items, .items_count = 2),
+        STATUS_OK);
+    const struct id payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 16500));
+    change_to (stay, 2);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"), LIST (lines, uint64_t, 2));
+    change_to (stay, 1);
+    expect_bill (stay, 0, 0, 16500);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    DO (RESERVE_REINSTATE, reserve_attend, .reservation = stay);
+    expect_bill (stay, 0, 0, 16500);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        TEST (test_payers__reinstating_takes_no_goodwill_from_another_payers_fee),
         TEST (test_payers__a_further_night_leaves_the_invoice_for_a_share),
         TEST (test_payers__pooled_credit_pays_a_bad_debt),
         TEST (test_payers__another_name_inherits_no_bad_debt),

@@ -168,10 +168,25 @@ static uint64_t pass_to_item (
     return most;
 }
 
+/* Nights that come back take their allowance off their payer's fees, as far as those have fallen. */
+static void relieve_fees (const struct account_match *match, const struct account_origin *nights)
+{
+    uint64_t back = 0, dropped = 0;
+    for (const struct account_heir *heir = nights->heirs; heir != NULL && !nights->line->sold; heir = heir->next)
+        back += account_price (heir->line);
+    back = back > 0 ? amount_min (back, own_allowance (nights->line)) : 0;
+    for (const struct account_origin *fee = match->origins; fee < match->origins + match->count && dropped < back;
+         fee++)
+        if (fee->line->payer == nights->line->payer)
+            (void) amount_move (&fee->line->carried_minor, &dropped, amount_min (back - dropped, fee->left));
+}
+
 /* What a fee carries stays there as long as the fee does. The rest returns, beginning with what was given up last. */
 static void pass_to_sold (struct account_state *account, const struct account_match *match)
 {
     const uint64_t restored = uncarried (account, match); /* by an undo */
+    for (size_t i = 0; i < match->count; i++)
+        relieve_fees (match, &match->origins[i]);
     for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
         struct account_line *old = origin->line;
         pass_to_heirs (account, origin);
