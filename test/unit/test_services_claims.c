@@ -64,6 +64,18 @@ static void test_claims__a_let_house_closes_the_export_of_every_rate (void **sta
     assert_string_equal (exported (&listing), "N3-5");
 }
 
+static void test_claims__an_old_conflict_stops_no_change_of_rate (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("AB"), saver = rate_on (&rooms), listing = connect_portal (&rooms, NULL);
+    assert_ok (PATCH (rooms, .has_policy = true, .policy = {.has_overbooking = true, .overbooking = 1}));
+    (void) book (&alice, &rooms, today + 2, 2);
+    (void) book (&alice, &rooms, today + 2, 2);
+    const struct id roomless = book (&bob, &rooms, today + 2, 3);
+    assert_changes (IMPORT (&listing, event ("x", BOOKED, 2, 3)), 0, 0, 0, 1);
+    assert_ok (move (&desk, &roomless, &saver, today + 2, 2));
+}
+
 static void test_claims__a_block_outlasts_what_it_covered (void **state)
 {
     (void) state;
@@ -368,6 +380,7 @@ int main (void)
         TEST (test_claims__each_tentative_event_keeps_a_room),
         TEST (test_claims__a_let_house_closes_the_export_of_every_rate),
         TEST (test_claims__a_block_outlasts_what_it_covered),
+        TEST (test_claims__an_old_conflict_stops_no_change_of_rate),
         TEST (test_claims__a_closed_house_stays_closed_beside_a_portals_guest),
         TEST (test_claims__a_house_counts_against_the_quota_of_all_its_rooms),
         TEST (test_claims__a_guest_who_leaves_a_house_for_one_of_its_rooms_gets_it),

@@ -2,6 +2,7 @@
 
 #include "node/services/base/item.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
@@ -261,6 +262,8 @@ static bool counter_fits (const struct final_check *self, struct service_call *c
     const struct offer_head head = offer_head_of (call, &note->offer);
     const struct range buckets = span_of (note->page, grown);
     const uint32_t placed = self->adds_unassigned ? UINT32_MAX : gained_bits (self, &note->offer, note->page);
+    const struct id host = id_is_zero (&head.quota) ? head.offer : taken_host (call, &head).offer;
+    const struct counter_note *hosted = counter_note_of (self, &host, note->page);
     view.without_quota = true; /* which has a note of its own */
     if (sales != 0)
         inventory_load (call, &head, RESOURCE_WHOLE, buckets, &view, loads + buckets.begin % PAGE);
@@ -278,9 +281,10 @@ static bool counter_fits (const struct final_check *self, struct service_call *c
             return false;
         const bool shares_rooms =
             (head.features & OFFER_HAS_USE) != 0 && offer_is_overnight (&head) && load->sold > (uint32_t) sold;
-        if (sold > 0 &&
-            ((load->quota_left < 0 && !shares_rooms) || (load->units_left < 0 && (placed >> at % PAGE & 1) != 0) ||
-                (load->is_taken && load->sold == (uint32_t) sold)))
+        const bool needs_more = hosted != NULL && hosted->sold[at % PAGE] > 0; /* not just another rate */
+        if (sold > 0 && ((load->quota_left < 0 && !shares_rooms) ||
+                            (needs_more && ((load->units_left < 0 && (placed >> at % PAGE & 1) != 0) ||
+                                               (load->is_taken && load->sold == (uint32_t) sold)))))
             return false;
     }
     return true;
