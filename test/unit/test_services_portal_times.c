@@ -66,6 +66,21 @@ static void test_claims__a_clash_in_a_named_hall_is_listed_by_its_name (void **s
     assert_true (bytes_equal (reply.conflicts->name, BYTES_LITERAL ("H")));
 }
 
+static void test_claims__a_dropped_event_that_is_kept_closes_its_portal (void **state)
+{
+    (void) state;
+    const struct id hall = day_hall (12, 34), listing = connect_portal (&hall, NULL);
+    assert_ok (take_with (&hall, "H",
+        (struct resource_use){
+            .has_after_minutes = true, .after_minutes = 60, .has_day_period = true, .day_period = {720, 2040}}));
+    (void) IMPORT (&listing, party_at (BOOKED, today + 3, 10, 12), event ("x", BOOKED, 8, 9));
+    const struct id party = booking_from (3);
+    assert_null (strstr (exported (&listing), "N2-"));
+    (void) IMPORT (&listing, event ("x", BOOKED, 8, 9));
+    assert_ok (attend (REINSTATE, &desk, &party));
+    assert_non_null (strstr (exported (&listing), "N2-3 R3-4"));
+}
+
 static void test_claims__a_reinstated_event_takes_its_hours_again (void **state)
 {
     (void) state;
@@ -226,6 +241,7 @@ int main (void)
         TEST (test_claims__a_clash_of_hours_is_one_conflict),
         TEST (test_claims__a_clash_in_a_named_hall_is_listed_by_its_name),
         TEST (test_claims__a_reinstated_event_takes_its_hours_again),
+        TEST (test_claims__a_dropped_event_that_is_kept_closes_its_portal),
         TEST (test_claims__a_new_zone_moves_no_booking_onto_an_event),
         TEST (test_claims__the_times_of_an_event_count_against_its_own_offer),
         TEST (test_claims__a_tentative_party_keeps_its_small_hours),

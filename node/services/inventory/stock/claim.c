@@ -126,12 +126,20 @@ static void visit_outside (
         visit (argument, owner, &claim);
 }
 
+/* A portal does not know of an event that it has dropped, and that the desk has kept. */
+static bool is_known_to_reader (const struct claim *claim, const struct claim_view *view)
+{
+    bool is_known = claim->kind != CLAIM_TIMES;
+    for (size_t i = 0; !is_known && i < view->shown.runs_count; i++)
+        is_known = view->shown.runs[i].begin < claim->nights.end && claim->nights.begin < view->shown.runs[i].end;
+    return is_known;
+}
+
 static void visit_row (const struct claims *row, const struct claim_view *view, claim_visit *visit, void *argument)
 {
-    if (view->reader != NULL && id_equal (view->reader, &row->calendar))
-        return;
+    const bool is_readers = view->reader != NULL && id_equal (view->reader, &row->calendar);
     for (const struct claim *claim = row->list; claim < row->list + row->count; claim++) {
-        if ((claim->kind & view->kinds) == 0)
+        if ((claim->kind & view->kinds) == 0 || (is_readers && is_known_to_reader (claim, view)))
             continue;
         if (claim->kind == CLAIM_GUEST || claim->kind == CLAIM_TIMES || claim->nights.begin >= claim->nights.end)
             visit (argument, claim->in_any_unit ? &(struct claims){row->calendar, CLAIM_ANY_UNIT} : row, claim);
