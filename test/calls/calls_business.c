@@ -133,14 +133,20 @@ static void clear_obstacle (struct calls_world *world, const struct id *provider
     calls_settle (world);
 }
 
-/* An operator may name any id as the customer of another provider's order. */
+/* An operator may name any id as the customer of another provider's order or reservation. */
 static bool buys_elsewhere (struct calls_shard *shard, const struct id *customer)
 {
-    struct key at = {.len = 0};
-    if (!rows_next (&shard->rows, key_entity (TABLE_CUSTOMER_ORDER, customer), &at))
-        return false;
-    const struct id order = rows_last_id (&at);
-    return calls_load (shard->world, TABLE_ORDER, &order) != NULL;
+    static const enum table tables[][2] = {
+        {TABLE_CUSTOMER_ORDER, TABLE_ORDER}, {TABLE_CUSTOMER_RESERVATION, TABLE_RESERVATION}};
+    for (size_t i = 0; i < CALLS_COUNT (tables); i++) {
+        struct key at = {.len = 0};
+        if (!rows_next (&shard->rows, key_entity (tables[i][0], customer), &at))
+            continue;
+        const struct id bought = rows_last_id (&at);
+        if (calls_load (shard->world, tables[i][1], &bought) != NULL)
+            return true;
+    }
+    return false;
 }
 
 struct remains {

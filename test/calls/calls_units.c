@@ -212,6 +212,9 @@ static bool is_near (const struct offer *offer, uint64_t begin, uint64_t end, co
 static bool is_busy (struct calls_shard *shard, const struct uses *uses, const struct id *id, const struct use *seconds)
 {
     const struct offer *rival = calls_load (shard->world, TABLE_OFFER, id);
+    if (services_rules (&shard->rows) < RULES_6 &&
+        read_rows (shard, key_entity (TABLE_PROVIDER_CALENDAR, &rival->provider))->count > 0)
+        return true; /* what portals take has no claims yet that would tell its time */
     const struct rows *rows = read_rows (shard, key_table (TABLE_RESERVATION));
     for (size_t k = 0; k < rows->count; k++) {
         const struct reservation *booked = calls_decode (shard->world, &reservation_type, rows->values[k]);
@@ -251,12 +254,18 @@ static bool is_resource (struct calls_shard *shard, const struct uses *uses, str
     return false;
 }
 
-/* Whether a portal shows one of the nights as taken, in this unit or in any. Claims are not among the uses either. */
+/* Whether a portal shows one of the nights as taken, in this unit or in any, at any rate. Claims are not among the uses either. */
 static bool is_claimed (struct calls_shard *shard, const struct offer *offer, const struct use *use)
 {
     enum { UNIT_BYTES = 4, CLAIM_BYTES = 42 }; /* see claims_pack */
-    const struct rows *rows = read_rows (shard, key_pair (TABLE_CLAIM, &offer->provider, &use->offer));
+    const struct rows *rows = read_rows (shard, key_entity (TABLE_CLAIM, &offer->provider));
     for (const struct bytes *row = rows->values; row < rows->values + rows->count; row++) {
+        struct id listed;
+        (void) key_read_id (rows->keys[row - rows->values], 1 + ID_SIZE, &listed);
+        const struct offer *rate = calls_load (shard->world, TABLE_OFFER, &listed);
+
+        if (!id_equal (&listed, &use->offer) && !id_equal (&rate->quota, &use->offer))
+            continue;
         uint32_t unit = bytes_get_u32 (row->data);
         for (size_t at = UNIT_BYTES; at < row->len && (unit == use->number || unit == UINT32_MAX); at += CLAIM_BYTES)
             if (bytes_get_u32 (row->data + at + 1) < use->end && use->begin < bytes_get_u32 (row->data + at + 5))
