@@ -254,7 +254,8 @@ static bool is_resource (struct calls_shard *shard, const struct uses *uses, str
     return false;
 }
 
-/* Whether a portal shows one of the nights as taken, in this unit or in any, at any rate. Claims are not among the uses either. */
+/* Whether a portal shows one of the nights as taken, in this unit or in any, at any rate or for a suite.
+ * Claims are not among the uses either. */
 static bool is_claimed (struct calls_shard *shard, const struct offer *offer, const struct use *use)
 {
     enum { UNIT_BYTES = 4, CLAIM_BYTES = 42 }; /* see claims_pack */
@@ -264,7 +265,8 @@ static bool is_claimed (struct calls_shard *shard, const struct offer *offer, co
         (void) key_read_id (rows->keys[row - rows->values], 1 + ID_SIZE, &listed);
         const struct offer *rate = calls_load (shard->world, TABLE_OFFER, &listed);
 
-        if (!id_equal (&listed, &use->offer) && !id_equal (&rate->quota, &use->offer))
+        if (!id_equal (&listed, &use->offer) && !id_equal (&rate->quota, &use->offer) &&
+            !(rate->has_use && rate->kind == OFFER_KIND_ROOM))
             continue;
         uint32_t unit = bytes_get_u32 (row->data);
         for (size_t at = UNIT_BYTES; at < row->len && (unit == use->number || unit == UINT32_MAX); at += CLAIM_BYTES)
