@@ -1,6 +1,7 @@
 /* Named units in the generator: requests that name real ones, and the invariants about who has which unit. */
 #include "schemas/generated/units.h"
 #include "node/services/base/item.h"
+#include "node/services/inventory/stock/claim.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
 
@@ -255,7 +256,7 @@ static bool is_resource (struct calls_shard *shard, const struct uses *uses, str
 }
 
 /* Whether a portal shows one of the nights as taken, in this unit or in any, at any rate or for a suite.
- * Claims are not among the uses either. */
+  * A guest whose room is taken needs another. Claims are not among the uses either. */
 static bool is_claimed (struct calls_shard *shard, const struct offer *offer, const struct use *use)
 {
     enum { UNIT_BYTES = 4, CLAIM_BYTES = 42 }; /* see claims_pack */
@@ -269,8 +270,9 @@ static bool is_claimed (struct calls_shard *shard, const struct offer *offer, co
             !(rate->has_use && rate->kind == OFFER_KIND_ROOM))
             continue;
         uint32_t unit = bytes_get_u32 (row->data);
-        for (size_t at = UNIT_BYTES; at < row->len && (unit == use->number || unit == UINT32_MAX); at += CLAIM_BYTES)
-            if (bytes_get_u32 (row->data + at + 1) < use->end && use->begin < bytes_get_u32 (row->data + at + 5))
+        for (size_t at = UNIT_BYTES; at < row->len; at += CLAIM_BYTES)
+            if ((unit == use->number || unit == UINT32_MAX || (row->data[at] & CLAIMS_OF_GUESTS) != 0) &&
+                bytes_get_u32 (row->data + at + 1) < use->end && use->begin < bytes_get_u32 (row->data + at + 5))
                 return true;
     }
     return false;
