@@ -409,6 +409,11 @@ static void check_reservation (struct calls_shard *shard, const struct calls_cha
         return;
     const struct unit_booking *booking = calls_decode (
         world, &unit_booking_type, calls_row (shard, key_entity (TABLE_UNIT_BOOKING, &sold->reservation)));
+    if (sold->lent) { /* a request for other dates, whose inventory the prepared move has now */
+        if (booking != NULL && booking->stays_count > 0)
+            calls_fail ("a request keeps the units that it has lent", &sold->reservation);
+        return;
+    }
     for (size_t i = 0; i < sold->items_count; i++) {
         const struct reserve_item *item = &sold->items[i];
         const struct offer *offer = calls_load (world, TABLE_OFFER, &item->offer);
