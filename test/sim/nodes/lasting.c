@@ -85,6 +85,7 @@ static void inject (struct fleet_node *node)
     case 3:
         sim_trace ("lasting: the clock of node %u is wrong", node->number);
         os.machines[node->machine].wall_offset_ms = sim_chance (2) ? HOUR_MS : -HOUR_MS;
+        lasting.clock_wrong_since_us = simulation.now_us;
         break;
     case 4:
     case 5:

@@ -13,8 +13,9 @@ struct lasting_node {
 
 struct lasting {
     struct lasting_node nodes[FLEET_NODES_MAX + 1];
-    uint64_t sync_us;    /* of the slowest disk in the core */
-    bool has_full_disks; /* in the core */
+    uint64_t sync_us;              /* of the slowest disk in the core */
+    bool has_full_disks;           /* in the core */
+    uint64_t clock_wrong_since_us; /* or 0 */
 };
 
 extern struct lasting lasting;

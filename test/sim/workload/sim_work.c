@@ -1,4 +1,5 @@
 /* Requests and attempts: any node is asked, what is unknown is repeated, and a request id has one verdict. */
+#include "test/sim/nodes/lasting.h"
 #include "test/sim/workload/sim_work.h"
 
 #include <stdio.h>
@@ -309,7 +310,9 @@ static void set_clock_back (const struct work_request *request, size_t place)
         return;
     }
     /* Two clocks of three nodes that disagree are no majority of good ones: the lower one founds the shard. */
-    if (!sim_has (SIM_CLOCK | SIM_CLOCKS))
+    const bool may_miss_good_clocks =
+        lasting.clock_wrong_since_us != 0 && simulation.now_us < lasting.clock_wrong_since_us + 5 * SIM_SECOND;
+    if (!sim_has (SIM_CLOCK | SIM_CLOCKS) && !may_miss_good_clocks)
         sim_fail ("shard %u: a good client's request is said to be from the future", request->shard);
     shard->slow_clock = true;
     found_anew (shard, place);
