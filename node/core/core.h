@@ -166,9 +166,10 @@ struct core {
     bool disk_full, disk_slow, memory_full;
     bool backlog_full; /* replicas that apply no entries accept none either */
     bool disk_low;
-    bool disk_exhausted;      /* it is so full that not even an election may write to it */
-    uint64_t disk_checked_ms; /* 0: to be looked at at once */
-    uint64_t room_bytes;      /* that the disk takes before writes are refused */
+    bool disk_exhausted;          /* it is so full that not even an election may write to it */
+    uint64_t snapshot_room_bytes; /* what snapshots may add to a full disk until it is checked again */
+    uint64_t disk_checked_ms;     /* 0: to be looked at at once */
+    uint64_t room_bytes;          /* that the disk takes before writes are refused */
     bool hints_changed;
     bool leaders_changed; /* some call may wait for who leads no more */
     enum node_exit exit;  /* not OK: this node must stop, and why */

@@ -117,7 +117,18 @@ static void receive_ack (struct core *core, struct bytes item)
         replica_step (core, replica, &event);
 }
 
-static void receive_chunk (struct upkeep *upkeep, struct bytes item)
+/* As takes_entries. A snapshot can be larger than the reserve, and must leave some for the other shards. */
+static bool takes_chunk (struct core *core, const struct replica *replica, uint32_t leader, size_t len)
+{
+    if (!core->disk_full)
+        return true;
+    if (len >= core->snapshot_room_bytes || !shard_lacks_room (replica->core, leader))
+        return false;
+    core->snapshot_room_bytes -= len;
+    return true;
+}
+
+static void receive_chunk (struct upkeep *upkeep, uint32_t node, struct bytes item)
 {
     struct core *core = upkeep->core;
     struct snapshot_chunk chunk;
@@ -129,7 +140,7 @@ static void receive_chunk (struct upkeep *upkeep, struct bytes item)
         return;
     }
     struct replica *replica = replica_of (core, (uint32_t) chunk.shard);
-    if (replica == NULL || core->disk_full)
+    if (replica == NULL || !takes_chunk (core, replica, node, chunk.data.len))
         return;
     /* The last chunk makes the snapshot live in a batch of its own: everything that the replica asked to write before
      * must be on disk by then. If it is not, the chunk is dropped; it comes again. */
@@ -169,7 +180,7 @@ static void receive_frame (struct engine *engine, const struct peer_frame *frame
     for (size_t i = 0; i < frame->calls_count; i++)
         door_forwarded (engine, node, frame->calls[i]);
     for (size_t i = 0; i < frame->chunks_count; i++)
-        receive_chunk (&engine->upkeep, frame->chunks[i]);
+        receive_chunk (&engine->upkeep, node, frame->chunks[i]);
 }
 
 void peer_frames_drain (struct engine *engine)

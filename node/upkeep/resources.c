@@ -4,7 +4,8 @@
 
 #define DISK_CHECK_MS 1000
 #define GIB (UINT64_C (1024) * 1024 * 1024)
-#define FLOOR_SHARE 64 /* of the free-space limit, which for this counts as 2 GiB at most */
+#define FLOOR_SHARE 64    /* of the free-space limit, which for this counts as 2 GiB at most */
+#define SNAPSHOT_SHARE 16 /* of the space above that floor */
 #define LOG_MEMORY_BYTES (UINT64_C (512) * 1024 * 1024) /* or ... */
 #define LOG_MEMORY_FACTOR 8                             /* ... times flush_bytes, if that is less */
 #define BACKLOG_SHARE 2                                 /* of that limit, and in addition to it */
@@ -22,7 +23,9 @@ void disk_watch (struct core *core)
         least = total_bytes / 20 < 2 * GIB ? total_bytes / 20 : 2 * GIB;
     core->room_bytes = free_bytes > least ? free_bytes - least : 0;
     core->disk_low = free_bytes / 3 < least;
-    core->disk_exhausted = free_bytes < (least < 2 * GIB ? least : 2 * GIB) / FLOOR_SHARE;
+    const uint64_t floor_bytes = (least < 2 * GIB ? least : 2 * GIB) / FLOOR_SHARE;
+    core->disk_exhausted = free_bytes < floor_bytes;
+    core->snapshot_room_bytes = core->disk_exhausted ? 0 : (free_bytes - floor_bytes) / SNAPSHOT_SHARE;
     bool full = core->disk_full ? free_bytes < 2 * least : free_bytes < least;
     if (full != core->disk_full) {
         event_log (full ? EVENT_LOG_ERROR : EVENT_LOG_INFO,

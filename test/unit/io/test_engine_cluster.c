@@ -186,6 +186,30 @@ static void test_engine_cluster__a_node_far_behind_is_filled_by_snapshots (void 
     fixture_close (&fixture);
 }
 
+static void test_engine_cluster__a_full_node_far_behind_keeps_reads_working (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 3, 2);
+    for (uint32_t node = 1; node <= 3; node++)
+        fixture.nodes[node].config.limits.flush_ms = 20;
+    fixture_start_all (&fixture);
+    struct fixture_offer offer = fixture_offer_new (&fixture, 1, "inn", 1);
+    fixture_stop (&fixture, 3, true);
+    for (uint64_t bucket = 0; bucket < 330; bucket++) {
+        zmq_poll (NULL, 0, bucket < 300 ? 0 : 30);
+        assert_int_equal (book (1, &offer, bucket), STATUS_OK);
+    }
+    fixture_stop (&fixture, 1, false);
+    fixture_stop (&fixture, 2, true); /* so that it has no entries in memory */
+    fixture_start (&fixture, 2);
+    fixture.nodes[3].config.limits.disk_free_min_bytes = UINT64_MAX / 4;
+    fixture_start (&fixture, 3);
+    assert_int_equal (fixture_call (&fixture, 2, METHOD_NUMBER_CATALOG_GET, NULL,
+                          &(struct catalog_get_request){.id = offer.offer}, &reply),
+        STATUS_OK);
+    fixture_close (&fixture);
+}
+
 static uint64_t suspects; /* as of the last shards_seen */
 
 static void shards_seen (uint32_t node, uint64_t *leaderless, uint64_t *led, bool *healthy)
@@ -553,6 +577,7 @@ int main (void)
         cmocka_unit_test (test_engine_cluster__survives_any_one_node),
         cmocka_unit_test (test_engine_cluster__lists_merge_all_shards_page_by_page),
         cmocka_unit_test (test_engine_cluster__a_node_far_behind_is_filled_by_snapshots),
+        cmocka_unit_test (test_engine_cluster__a_full_node_far_behind_keeps_reads_working),
         cmocka_unit_test (test_engine_cluster__without_a_majority_no_leader_is_named),
         cmocka_unit_test (test_engine_cluster__calls_wait_for_the_next_leader),
         cmocka_unit_test_teardown (test_engine_cluster__rotten_state_is_mended_by_the_others, forbid),
