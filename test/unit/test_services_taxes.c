@@ -185,10 +185,28 @@ static void test_guest_list__is_the_desks_and_is_erased (void **state)
     assert_true (bytes_equal (report (true).totals[0].country, guest.country));
 }
 
+static void test_city_tax__an_exempt_guest_sleeps_in_one_room_at_a_time (void **state)
+{
+    (void) state;
+    set_city_tax (EXTRA_BASIS_PERSON_NIGHT, 200, (struct city_tax_rule){0});
+    struct reserve_item item = couple (10, 2);
+    struct id id = book (&alice, item);
+    item.has_tax_exempt = true;
+    item.tax_exempt = 1;
+    assert_int_equal (move (&staff, &id, item), STATUS_OK);
+    struct reserve_item split[] = {couple (10, 1), with_plan (couple (11, 1), "saver")},
+                        both[] = {couple (10, 2), with_plan (couple (10, 2), "saver")};
+    assert_int_equal (world_move (w, &alice, &id, split, 2), STATUS_OK);
+    assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_EXTRA), 400);
+    assert_int_equal (world_move (w, &alice, &id, both, 2), STATUS_OK);
+    assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_EXTRA), 1200);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         PRICING_TEST (test_city_tax__counts_its_nights_from_the_arrival),
+        PRICING_TEST (test_city_tax__an_exempt_guest_sleeps_in_one_room_at_a_time),
         PRICING_TEST (test_city_tax__is_waived_by_the_desk_alone),
         PRICING_TEST (test_city_tax__is_a_share_of_the_net_price_that_is_paid),
         PRICING_TEST (test_tax_change__reaches_old_new_and_reinstated_bookings),

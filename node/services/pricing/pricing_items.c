@@ -183,6 +183,53 @@ static bool complete (struct service_call *call, const struct reservation *old, 
     return true;
 }
 
+/* The most guests who are exempt at one time in the items of the mask, while `during` lasts, unless that is NULL. */
+static uint64_t most_exempt (const struct reserve_item *items, uint32_t mask, const struct reserve_item *during)
+{
+    uint64_t most = 0;
+    for (uint32_t starts = mask; starts != 0; starts &= starts - 1) {
+        const uint64_t night = amount_max (items[__builtin_ctz (starts)].first, during != NULL ? during->first : 0);
+        uint64_t sum = 0;
+        for (uint32_t left = mask; left != 0; left &= left - 1) {
+            const struct reserve_item *item = &items[__builtin_ctz (left)];
+            sum += item->first <= night && night < reserve_item_end (item) ? item->tax_exempt : 0;
+        }
+        most = during == NULL || night < reserve_item_end (during) ? amount_max (most, sum) : most;
+    }
+    return most;
+}
+
+static uint32_t exempt_items_at (
+    struct service_call *call, const struct reserve_item *items, size_t count, const struct id *provider)
+{
+    uint32_t mask = 0;
+    struct offer_head head;
+    for (size_t i = 0; i < count; i++)
+        if (items[i].tax_exempt > 0 && offer_head_load (call, &items[i].offer, &head) &&
+            id_equal (&head.provider, provider))
+            mask |= UINT32_C (1) << i;
+    return mask;
+}
+
+/* Several items can continue one, but its exempt guests sleep in only one room at a time. The desk knows whether those
+ * of different items are different people. */
+static void limit_exempt (struct service_call *call, const struct reservation *old, const uint8_t *continues,
+    bool is_stated, struct reserve_item *items, size_t i)
+{
+    const bool by_desk = pricing_is_desk (call, &items[i].offer);
+    struct offer_head head;
+    if ((by_desk && is_stated) || !offer_head_load (call, &items[i].offer, &head))
+        return;
+    const uint32_t had = (UINT32_C (1) << (continues[i] - 1)) |
+                         (by_desk ? 0 : exempt_items_at (call, old->items, old->items_count, &head.provider));
+    uint32_t heirs = 0;
+    for (size_t k = 0; k < i; k++)
+        heirs |= continues[k] > 0 ? (had >> (continues[k] - 1) & 1) << k : 0;
+    items[i].tax_exempt = amount_min (
+        items[i].tax_exempt, amount_less (most_exempt (old->items, had, NULL), most_exempt (items, heirs, &items[i])));
+    items[i].has_tax_exempt = items[i].tax_exempt > 0;
+}
+
 /* The offer may have got its prices by guests after a booking without lines was made. */
 static bool has_pricing (struct service_call *call, const struct id *offer)
 {
@@ -203,6 +250,8 @@ bool pricing_items_complete (struct service_call *call, const struct reservation
         size_t continues = old != NULL ? lineage->continues[i] : 0;
         if (!complete (call, old, continues > 0 ? &old->items[continues - 1] : NULL, &completed[i], i))
             return false;
+        if (continues > 0 && completed[i].tax_exempt > 0)
+            limit_exempt (call, old, lineage->continues, (*items)[i].has_tax_exempt, completed, i);
     }
     *items = completed;
     return !call->damaged;
