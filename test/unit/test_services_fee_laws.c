@@ -149,12 +149,22 @@ static void test_fee_laws__commitments_choose_their_rooms_as_in_the_model (void 
     }
 }
 
+static void test_fee_laws__agreeing_the_present_price_costs_nothing (void **state)
+{
+    (void) state;
+    const struct id large = open_room (20300, 11900, STEP (AMOUNT, 14000), STEP (AMOUNT, 2500));
+    create (false, ITEMS ({ROOM (large, "saver", 2, 0, 1)}));
+    const uint64_t owed = move_by (GUEST, ITEMS ({ROOM (large, "saver", 1, 0, 1)}));
+    assert_int_equal (move_by (DESK, ITEMS ({ROOM (large, "saver", 1, 0, 1), SET (agreed_price_minor, 19200)})), owed);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_fee_laws__an_extra_keeps_its_discount_at_another_rate_plan),
+        TEST (test_fee_laws__agreeing_the_present_price_costs_nothing),
         TEST (test_fee_laws__giving_up_a_room_beside_an_agreed_one_raises_nothing),
         TEST (test_fee_laws__giving_up_one_night_leaves_the_fee_of_another),
         TEST (test_fee_laws__commitments_choose_their_rooms_as_in_the_model),

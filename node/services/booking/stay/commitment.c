@@ -286,13 +286,15 @@ static bool only_reprices (const struct walk *walk)
 {
     const struct night_source *before = walk->before, *after = walk->after;
     bool reprices = after->price_minor < before->price_minor;
+    uint64_t agreed[2] = {0}; /* rooms after and before */
     for (size_t i = 0; i < before->count + after->count; i++) {
         const struct night_room *room = i < before->count ? &before->rooms[i] : &after->rooms[i - before->count];
         if (!walk->change->by_desk || count_like (after, room, true) != count_like (before, room, true))
             return false;
         reprices = reprices || room->agreed;
+        agreed[i < before->count] += room->agreed ? room->own.quantity : 0;
     }
-    return reprices && after->price_minor != before->price_minor;
+    return reprices && (after->price_minor != before->price_minor || agreed[0] != agreed[1]);
 }
 
 /* What the room keeps of its own commitment when this fee is waived: the rest, or as much as its terms say. */
