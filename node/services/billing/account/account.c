@@ -115,15 +115,22 @@ static struct account_line *find_host (const struct account_state *account, cons
     return account->lines[account->lines_count - 1];
 }
 
-/* The unsold line that this one can join, or NULL. Units come back in the reverse order of their lines, so they must not
- * pass those that another payer gave up earlier. */
-static struct account_line *find_equal (const struct account_state *account, const struct account_line *line)
+/* Whether it makes no difference to any payer whose units come back. */
+static bool are_interchangeable (const struct account_line *a, const struct account_line *b)
 {
-    struct account_line *equal = line->sold ? NULL : find_unsold (account, line);
-    for (size_t i = account->lines_count; equal != NULL && line->shown.quantity > 0 && account->lines[--i] != equal;) {
-        const struct account_line *passed = account->lines[i];
-        if (!passed->sold && passed->shown.quantity > 0 && passed->payer != line->payer &&
-            account_same_source (passed, line))
+    return a->payer == b->payer && (wide) a->fee_minor * b->shown.quantity == (wide) b->fee_minor * a->shown.quantity;
+}
+
+/* The unsold line that this one can join, or NULL. Units come back in the reverse order of their lines, so they must not
+ * pass or join those that were given up earlier by another payer, or for another fee. */
+static struct account_line *find_equal (
+    const struct account_state *account, const struct account_line *line, bool is_split)
+{
+    struct account_line *equal = line->sold ? NULL : find_unsold (account, line), *passed = NULL;
+    for (size_t i = account->lines_count; is_split && passed != equal && line->shown.quantity > 0;) {
+        passed = account->lines[--i];
+        if (!passed->sold && passed->shown.quantity > 0 && account_same_source (passed, line) &&
+            !are_interchangeable (passed, line))
             return NULL;
     }
     return equal;
@@ -137,7 +144,7 @@ void account_compact (struct account_state *account)
         is_split = is_split || account->lines[i]->payer != ACCOUNT_GUEST;
     account->lines_count = 0;
     for (size_t i = 0; i < count; i++) {
-        struct account_line *line = account->lines[i], *host = find_equal (account, line);
+        struct account_line *line = account->lines[i], *host = find_equal (account, line, is_split);
         if (!line->sold && account_paid (line) + account_allowed (line) == 0 &&
             (!is_split || line->shown.quantity == 0))
             continue;

@@ -236,6 +236,22 @@ static void claim_in_turn (struct matching *work, bool fees)
 
 /* ---- fees */
 
+/* A fee for an extra that the rate plan includes has the rate of its room. */
+static uint64_t fee_rate_of (const struct account_match *match, const struct account_line *old)
+{
+    if (old->shown.kind != INVOICE_LINE_KIND_EXTRA || !has_trait (old, FOLIO_ROOM_PRICE))
+        return old->shown.tax_rate;
+    meter_charge (match->count);
+    for (size_t i = match->count; i-- > 0;) {
+        const struct account_line *room = match->origins[i].line;
+        if (room->shown.kind == INVOICE_LINE_KIND_ITEM && room->source.item == old->source.item &&
+            room->sold == old->sold && room->shown.first_day <= old->shown.last_day &&
+            old->shown.first_day <= room->shown.last_day)
+            return room->shown.tax_rate;
+    }
+    return ACCOUNT_UNKNOWN;
+}
+
 /* A fee that has fallen is taken off the payers whose nights have come back. */
 static void claim_fees (struct matching *work)
 {
@@ -247,7 +263,7 @@ static void claim_fees (struct matching *work)
         for (size_t k = 2 * match->count; k-- > 0 && left > 0;) { /* those at its rate first */
             const size_t i = k % match->count;
             const struct account_line *fee = match->origins[i].line;
-            if (is_fee (fee) && fee->payer == night->payer && (k == i || fee->shown.tax_rate == night->shown.tax_rate))
+            if (is_fee (fee) && fee->payer == night->payer && (k == i || fee->shown.tax_rate == back->fee_rate))
                 (void) amount_move (&left, &dropped[i], amount_of (fee) - dropped[i]);
         }
     }
@@ -268,7 +284,8 @@ static uint64_t released (const struct account_origin *origin, const struct piec
     bool counts = base == EXTRAS_AT_ITS_RATE
                       ? same_rate && old->source.item != 0 && !has_trait (old, FOLIO_CITY_TAX)
                       : has_trait (old, FOLIO_ROOM_PRICE) &&
-                            (same_rate || base == ALL_ROOMS || old->shown.kind == INVOICE_LINE_KIND_EXTRA);
+                            (same_rate || base == ALL_ROOMS || origin->fee_rate == fee->whole.shown.tax_rate ||
+                                origin->fee_rate == ACCOUNT_UNKNOWN);
     uint64_t lost = counts ? amount_less (amount_of (old), origin->stayed_minor) : 0;
     return amount_less (amount_share (account_price (old), lost, amount_of (old)), origin->fee_minor);
 }
@@ -383,8 +400,10 @@ void account_match (struct account_state *account, const struct folio *folio, st
         if (!keep (&work, old))
             match->origins[match->count++] = (struct account_origin){.line = old, .left = units_of (old)};
     }
-    for (size_t i = 0; i < match->count; i++)
+    for (size_t i = 0; i < match->count; i++) {
         match->origins[i].lost = lost_share (&work, match->origins[i].line);
+        match->origins[i].fee_rate = fee_rate_of (match, match->origins[i].line);
+    }
     claim_in_turn (&work, false);
     for (size_t i = match->count; i-- > 0;) /* what was given up comes back, the latest first */
         if (!match->origins[i].line->sold)

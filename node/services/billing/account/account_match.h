@@ -20,6 +20,7 @@ struct account_origin {
     uint64_t lost;         /* of a shared line: its part of what the item costs less */
     uint64_t stayed_minor; /* what its heirs on the same days cost */
     uint64_t fee_minor;    /* its share of the new fees */
+    uint64_t fee_rate;     /* the VAT rate of a fee that replaces it, or ACCOUNT_UNKNOWN */
 };
 
 /* What account_follow needs to know of each sold line. */
