@@ -2,38 +2,40 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/charge/charge_desk.h"
 #include "node/services/booking/reserve/reserve_charges.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/pricing/pricing.h"
 
-/* Loads a booking for the desk, with lines that may be changed and have room for all that it can have.
- * False after refusing. */
-static bool open_booking (
-    struct service_call *call, const struct id *id, bool has_version, uint64_t version, struct reservation *booked)
+/* With lines that may be changed, and have room for all that it can have. NULL after refusing. */
+static struct charge_desk *open_booking (
+    struct service_call *call, const struct id *id, bool has_version, uint64_t version)
 {
-    struct reserve_part part;
-    if (!reserve_open_part (call, id, booked, &part))
-        return false;
-    if (!reserve_has_right (call, booked->items, booked->items_count, RIGHT_BOOKINGS)) {
+    struct charge_desk *desk = charge_desk_open (call, id, NULL);
+    if (desk == NULL)
+        return NULL;
+    struct reservation *booked = &desk->booked;
+    const bool voids = call->method->number == METHOD_NUMBER_RESERVE_VOID_CHARGE;
+    if (!voids && desk->has_left && !reserve_open_part (call, id, booked, &(struct reserve_part){0}))
+        return NULL;
+    if (voids ? desk->count == 0 : !reserve_has_right (call, booked->items, booked->items_count, RIGHT_BOOKINGS)) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff post and void charges; ask them", "reservation");
-        return false;
+        return NULL;
     }
-    bool voids = call->method->number == METHOD_NUMBER_RESERVE_VOID_CHARGE;
     if (booked->state != RESERVE_STATE_CONFIRMED && !(voids && booked->state == RESERVE_STATE_CANCELLED)) {
         reserve_refuse_state (call, booked);
-        return false;
+        return NULL;
     }
     if (!reserve_has_version (call, booked, has_version, version))
-        return false;
+        return NULL;
     struct reserve_line *lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *lines);
     booked->lines_count = reserve_price_old_lines (call, booked, lines);
     booked->lines = lines;
     booked->has_lines = true;
-    return !call->damaged;
+    return call->damaged ? NULL : desk;
 }
 
 /* ---- PostCharge */
@@ -132,10 +134,11 @@ static bool append (struct service_call *call, struct reservation *booked, struc
 static void post (struct service_call *call, bool is_tip)
 {
     const struct reserve_post_charge_request *request = call->request;
-    struct reservation booked;
+    const struct charge_desk *desk = open_booking (call, &request->reservation, request->has_version, request->version);
     struct offer_head head;
-    if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
+    if (desk == NULL)
         return;
+    struct reservation booked = desk->booked;
     const struct reserve_item *item = choose_item (call, &booked);
     if (item == NULL || !check_currency (call, &booked))
         return;
@@ -183,18 +186,15 @@ void charge_tip_apply (struct service_call *call)
 
 /* ---- VoidCharge */
 
-void charge_void_apply (struct service_call *call)
+static void void_line (struct service_call *call, struct charge_desk *desk)
 {
     const struct reserve_void_charge_request *request = call->request;
-    struct reservation booked;
+    struct reservation *booked = &desk->booked;
     struct reserve_line summed, *line = NULL;
-    if (charge_void_fee (call) ||
-        !open_booking (call, &request->reservation, request->has_version, request->version, &booked))
-        return;
-    for (size_t i = 0; i < booked.lines_count; i++)
-        if (booked.lines[i].number == request->number && pricing_is_desk (call, &booked.lines[i].offer))
-            line = &booked.lines[i];
-    struct reserve_line *sum = reserve_charges_load (call, &booked, request->number, &summed);
+    for (size_t i = 0; i < booked->lines_count; i++)
+        if (booked->lines[i].number == request->number && pricing_is_desk (call, &booked->lines[i].offer))
+            line = &booked->lines[i];
+    struct reserve_line *sum = reserve_charges_load (call, booked, request->number, &summed);
     if (sum != NULL && pricing_is_desk (call, &sum->offer))
         line = &summed;
     if (line == NULL) {
@@ -209,17 +209,35 @@ void charge_void_apply (struct service_call *call)
     }
     if (!pricing_check_waiter (call, &line->offer, "number"))
         return;
-    booked.total_minor -= (uint64_t) line->amount_minor;
+    booked->total_minor -= (uint64_t) line->amount_minor;
     line->amount_minor = 0;
     line->has_voided_ms = true;
     line->voided_ms = call->time_ms;
     if (sum != NULL) {
         sum->unit_price_minor -= line->unit_price_minor * line->quantity;
         sum->amount_minor = (int64_t) sum->unit_price_minor;
-        reserve_charges_store (call, &booked.reservation, line);
+        reserve_charges_store (call, &booked->reservation, line);
         call->charge = line;
     }
-    reserve_store_update (call, &booked);
+    charge_desk_store (call, desk);
     call->charge = NULL;
-    reserve_answer (call, &booked);
+}
+
+void charge_void_apply (struct service_call *call)
+{
+    const struct reserve_void_charge_request *request = call->request;
+    struct charge_desk *desk = open_booking (call, &request->reservation, request->has_version, request->version);
+    if (desk == NULL)
+        return;
+    const struct reservation_fee *kept = desk->booked.fees; /* these have the charges of providers without an item */
+    size_t at = 0;
+    while (at < desk->booked.fees_count && (kept[at].number != request->number || kept[at].fee_minor == 0 ||
+                                               !rights_may (call, &kept[at].to, RIGHT_BOOKINGS)))
+        at++;
+    if (at == desk->booked.fees_count) {
+        void_line (call, desk);
+    } else if (rights_check_waiter (call, &kept[at].to, RIGHT_CORRECT, "number")) {
+        fee_void (call, &desk->booked, at);
+        charge_desk_store (call, desk);
+    }
 }

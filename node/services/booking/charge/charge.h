@@ -17,7 +17,5 @@ service_apply charge_tip_apply; /* the same, for a tip */
 service_apply charge_tax_change_apply;
 service_apply charge_void_apply;
 service_apply charge_waive_fee_apply;
-/* reserve.VoidCharge for a charge that became a fee when its provider left. False if the caller has no such fee. */
-bool charge_void_fee (struct service_call *call);
 
 #endif
