@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "node/services/base/deleted/deleted.h"
+#include "node/services/base/rows.h"
 #include "node/services/base/ids.h"
 #include "node/services/billing/billing.h"
 #include "node/services/inventory/stock/days.h"
@@ -472,8 +474,29 @@ static void recount_booking (struct service_call *call, struct recount *recount,
         recount_drift (recount, "the lines of a folio differ from what is owed", id);
 }
 
+/* What leaves one booking enters another. */
+static void recount_moves (struct service_call *call, struct recount *recount, const struct id *provider)
+{
+    const struct key prefix = key_entity (TABLE_FOLIO_DAY, provider);
+    struct key at = prefix;
+    uint64_t sum = 0;
+    struct id about;
+    for (size_t mark = call->arena->used;
+         rows_next (call->state, prefix, &at) && key_read_id (key_of (&at), prefix.len + 4, &about);
+         call->arena->used = mark) {
+        const struct key key = journal_key (&about, bytes_get_u32 (at.b + at.len - 4));
+        struct folio_entry entry;
+        for (size_t i = service_load (call, &key, &folio_entry_type, &entry) ? entry.lines_count : 0; i-- > 0;)
+            if (entry.lines[i].moved && journal_day (&entry, &entry.lines[i]) == bytes_get_u32 (at.b + prefix.len))
+                sum += (uint64_t) entry.lines[i].amount_minor;
+    }
+    if (sum != 0 && !deleted_has (call->state, provider))
+        recount_drift (recount, "money has left a booking without entering another", provider);
+}
+
 void journal_recount (struct service_call *call, struct recount *recount)
 {
+    recount_each (call, recount, TABLE_PROVIDER, recount_moves);
     recount_each (call, recount, TABLE_RESERVATION, recount_booking);
     recount_each (call, recount, TABLE_ORDER, recount_booking);
 }

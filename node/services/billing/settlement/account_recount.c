@@ -87,6 +87,21 @@ static const char *check_invoices (struct settlement *settlement)
     return NULL;
 }
 
+/* journal_recount compares the accounting lines with the same sum. */
+static const char *check_reports (const struct settlement *settlement, struct folio *folio)
+{
+    const struct account_scope sales = {.without = FOLIO_DEBT};
+    uint64_t sum = account_sum (&settlement->account, sales, account_allowed);
+    if (settlement->account.funds_count == 1)
+        sum = 0; /* before cluster version 5, a part had the goodwill of its whole */
+    (void) settlement_add_goodwill (settlement->call, settlement->booking, folio);
+    for (size_t i = 0; i < folio->count; i++)
+        sum += folio_amounts_on (settlement->booking, &folio->postings[i], 0, DAY_NUMBER_MAX).net_minor;
+    return sum != account_sum (&settlement->account, sales, account_price) && folio->bill.owed_minor < MINOR_UNITS_MAX
+               ? "the sales of a booking differ from its account"
+               : NULL;
+}
+
 static const char *check_bill (const struct settlement *settlement, const struct bill *stored, const struct bill *now)
 {
     const struct account_state *account = &settlement->account;
@@ -123,6 +138,7 @@ static void recount_booking (struct service_call *call, struct recount *recount,
         const char *wrong = check_bill (settlement, bill_of (&bills, &providers.ids[i]), &folio.bill);
         wrong = wrong != NULL ? wrong : check_lines (&settlement->account, &folio);
         wrong = wrong != NULL ? wrong : check_invoices (settlement);
+        wrong = wrong != NULL ? wrong : check_reports (settlement, &folio);
         wrong = wrong != NULL ? wrong : check_payments (settlement);
         if (wrong != NULL)
             recount_drift (recount, wrong, id);

@@ -95,6 +95,19 @@ bool settlement_exists (struct service_call *call, const struct id *about, const
     return service_exists (call, &row) || service_exists (call, &coverage);
 }
 
+/* An invoiced line can keep less of a discount than its posting has, and so take more goodwill. The postings at its
+ * rate that have less of the discount bear the difference. */
+static void spread_excess (struct folio *folio, struct folio_posting *posting)
+{
+    uint64_t excess =
+        amount_less (posting->allowed_minor + posting->discount_minor, (uint64_t) posting->line.amount_minor);
+    posting->allowed_minor = amount_less (posting->allowed_minor, excess);
+    for (struct folio_posting *other = folio->postings; excess > 0 && other < folio->postings + folio->count; other++)
+        if (other->line.tax_rate == posting->line.tax_rate && other->line.amount_minor > 0 && other->debt == NULL)
+            (void) amount_move (&excess, &other->allowed_minor,
+                amount_less ((uint64_t) other->line.amount_minor, other->discount_minor + other->allowed_minor));
+}
+
 size_t settlement_add_goodwill (struct service_call *call, struct folio_booking booking, struct folio *folio)
 {
     const size_t mark = call->arena->used;
@@ -108,6 +121,8 @@ size_t settlement_add_goodwill (struct service_call *call, struct folio_booking 
         for (size_t i = 0; i < account->lines_count; i++)
             if (account->lines[i]->sold && account->lines[i]->position < folio->count)
                 folio->postings[account->lines[i]->position].allowed_minor += account_allowed (account->lines[i]);
+        for (size_t i = 0; i < folio->count; i++)
+            spread_excess (folio, &folio->postings[i]);
         work = account->funds_count * account->lines_count;
     }
     call->arena->used = mark;
