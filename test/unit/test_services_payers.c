@@ -470,12 +470,97 @@ static void test_payers__reinstating_takes_no_goodwill_from_another_payers_fee (
     expect_bill (stay, 0, 0, 16500);
 }
 
+static void charge_half_for_cancelling (struct id offer)
+{
+    patch_offer ((struct patch_offer_request){.offer = offer,
+        .has_terms = true,
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 50})}});
+}
+
+static void test_payers__an_included_breakfast_shares_only_its_own_rooms_fee (void **state)
+{
+    (void) state;
+    const struct id suite = world_id (w), stay = world_id (w);
+    struct extra breakfast = {
+        BYTES_LITERAL ("b"), BYTES_LITERAL ("Breakfast"), 2000, EXTRA_BASIS_NIGHT, SET (tax_rate, 1900)};
+    struct rate_plan plan = {
+        .code = breakfast.code, .name = breakfast.name, SET (includes, &breakfast.code), .includes_count = 1};
+    assert_int_equal (CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = suite, .provider = hotel,
+                          .kind = OFFER_KIND_ROOM, .name = BYTES_LITERAL ("Suite"), .price_minor = 20000,
+                          .currency = BYTES_LITERAL ("GBP"), SET (bucket_kind, BUCKET_KIND_NIGHT),
+                          .first_bucket = today, .last_bucket = today + 30, .capacity = 1, SET (tax_rate, 2500),
+                          SET (extras, &breakfast), .extras_count = 1, SET (rate_plans, &plan), .rate_plans_count = 1),
+        STATUS_OK);
+    charge_half_for_cancelling (twin);
+    charge_half_for_cancelling (suite);
+    struct reserve_item items[] = {{twin, today + 10}, {suite, today + 10, SET (rate_plan, plan.code)}};
+    assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
+                          .items = items, .items_count = 2),
+        STATUS_OK);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"), LIST (lines, uint64_t, 1));
+    assert_int_equal (CALL (&alice, RESERVE_CANCEL, reserve_cancel, .reservation = stay), STATUS_OK);
+    expect_bill (stay, 10000, 5500, 0);
+}
+
+static void test_payers__reinstating_leaves_each_payer_their_earlier_fee (void **state)
+{
+    (void) state;
+    charge_half_for_cancelling (twin);
+    const struct id stay = world_id (w);
+    struct reserve_item items[] = {world_item (&twin, today + 10, 1, 3), world_item (&twin, today + 15, 2, 1)};
+    assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
+                          .items = items, .items_count = 2),
+        STATUS_OK);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"), LIST (lines, uint64_t, 1));
+    items[0].quantity = 2;
+    assert_int_equal (world_move (w, &alice, &stay, items, 2), STATUS_OK);
+    items[0].quantity = 1;
+    DO (RESERVE_MOVE, reserve_move, .reservation = stay, .items = items, .items_count = 2, SET (waive_fee, true));
+    items[1].count = 1;
+    assert_int_equal (world_move (w, &alice, &stay, items, 2), STATUS_OK);
+    expect_bill (stay, 16500, 16500, 0);
+    assert_int_equal (CALL (&alice, RESERVE_CANCEL, reserve_cancel, .reservation = stay), STATUS_OK);
+    DO (RESERVE_REINSTATE, reserve_attend, .reservation = stay);
+    expect_bill (stay, 16500, 16500, 0);
+}
+
+static void test_payers__a_corrected_method_follows_the_money (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (2), next = stay_of (1), payment = PAY (first);
+    struct pay_bill_reply reply;
+    DO (PAY_TRANSFER, pay_transfer, first, next, SET (payment, payment));
+    DO (PAY_CORRECT, pay_correct, payment, PAY_TENDER_TERMINAL);
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){next}, &reply);
+    const struct id moved = reply.payments->payment;
+    DO (PAY_RESOLVE, pay_resolve, .payment = moved, .step = step_of (moved).number, SET (by_hand, true));
+    assert_int_equal (posted (POSTING_KIND_TERMINAL, today, today), -11000);
+    assert_int_equal (cash (), 0);
+}
+
+static void test_payers__another_bill_needs_no_reason_for_having_no_vat (void **state)
+{
+    (void) state;
+    patch_offer ((struct patch_offer_request){.offer = twin, SET (tax_rate, 700)});
+    const struct id stay = stay_of (1);
+    DO (PAY_TRANSFER, pay_transfer, stay, dinner (), SET (source, TRANSFER_SOURCE_BILL));
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Bolt"));
+    const struct invoice issued = invoice (1);
+    assert_true (issued.lines[1].debt);
+    for (size_t i = 0; i < issued.missing_count; i++)
+        assert_int_not_equal (issued.missing[i], INVOICE_CONTENT_EXEMPTION_NOTE);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_payers__reinstating_takes_no_goodwill_from_another_payers_fee),
+        TEST (test_payers__an_included_breakfast_shares_only_its_own_rooms_fee),
+        TEST (test_payers__reinstating_leaves_each_payer_their_earlier_fee),
+        TEST (test_payers__a_corrected_method_follows_the_money),
+        TEST (test_payers__another_bill_needs_no_reason_for_having_no_vat),
         TEST (test_payers__a_further_night_leaves_the_invoice_for_a_share),
         TEST (test_payers__pooled_credit_pays_a_bad_debt),
         TEST (test_payers__another_name_inherits_no_bad_debt),

@@ -208,7 +208,8 @@ static void note_untaxed (const struct share *share, struct invoice_untaxed *unt
     const struct account_state *account = &share->settlement->account;
     for (size_t i = 0; i < account->lines_count; i++) {
         const struct account_line *line = account->lines[i];
-        if (line->invoice != share->covered.number || line->shown.tax_rate != 0)
+        if (line->invoice != share->covered.number || line->shown.tax_rate != 0 ||
+            (line->source.traits & FOLIO_DEBT) != 0)
             continue;
         if ((line->source.traits & FOLIO_TIP) != 0)
             untaxed->tips = true;

@@ -133,6 +133,14 @@ static bool has_valid_rates (const struct invoice *invoice)
     return true;
 }
 
+static bool has_untaxed_sale (const struct invoice *invoice)
+{
+    for (size_t i = 0; i < invoice->lines_count; i++)
+        if (invoice->lines[i].tax_rate == 0 && !invoice->lines[i].debt)
+            return true;
+    return false;
+}
+
 /* Article 226. Small sums and some countries need less, so nothing of this is refused. */
 static void find_missing (struct service_call *call, struct invoice *invoice)
 {
@@ -140,7 +148,7 @@ static void find_missing (struct service_call *call, struct invoice *invoice)
         [INVOICE_CONTENT_SELLER_COUNTRY] = !invoice->has_seller_country,
         [INVOICE_CONTENT_BUYER_ADDRESS] = !invoice->has_buyer_address,
         [INVOICE_CONTENT_EXEMPTION_NOTE] =
-            invoice->taxes[0].tax_rate == 0 && !invoice->has_exemption_note && !invoice->has_exemptions,
+            has_untaxed_sale (invoice) && !invoice->has_exemption_note && !invoice->has_exemptions,
         [INVOICE_CONTENT_EXCHANGE_RATE] =
             invoice->has_tax_currency && !invoice->has_exchange_millionths && invoice->tax_minor != 0,
         [INVOICE_CONTENT_VALID_CURRENCY] = call->rules >= RULES_5 && !has_valid_currencies (invoice),
@@ -177,7 +185,7 @@ bool invoice_set_details (
     TAKE (invoice, iban, &settings, iban);
     TAKE (invoice, bic, &settings, bic);
     TAKE (invoice, footer, &settings, footer);
-    if (invoice->taxes[0].tax_rate == 0)
+    if (has_untaxed_sale (invoice))
         TAKE (invoice, exemption_note, &settings, exemption_note);
     invoice->buyer_country = request->has_buyer_country ? request->buyer_country : settings.country;
     invoice->has_buyer_country = invoice->buyer_country.len > 0;

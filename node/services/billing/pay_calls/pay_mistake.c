@@ -180,10 +180,6 @@ static uint64_t correct_documents (
     for (struct pay_step *step = payment->steps; step < payment->steps + payment->steps_count; step++) {
         if (step->kind == PAY_STEP_KIND_CAPTURE && step->has_receipt)
             receipt = receipt_correct_tender (call, payment, step, tender);
-        if (step->kind != PAY_STEP_KIND_REFUND || step->has_tender || step->has_moved_to)
-            continue;
-        step->has_tender = true;
-        step->tender = lines[0].tender;
     }
     return receipt;
 }
@@ -207,10 +203,8 @@ void pay_correct_apply (struct service_call *call)
         pay_record_change (call, pay_change_of (&payment, CHANGE_KIND_REFUND), &payment.provider, amount_minor, 0);
         till_correct (call, &payment, request->tender, amount_minor);
         const uint64_t receipt = correct_documents (call, &about, &payment, request->tender);
-        payment.first_tender = payment.has_first_tender ? payment.first_tender : old;
-        payment.has_first_tender = payment.has_tender = true;
-        payment.tender = request->tender;
-        payment_store_reversal (call, &payment, payment.has_step ? &payment.step : NULL, receipt, false);
+        pay_set_tender (call, &payment, request->tender, receipt);
+        pay_move_correct_all (call, &payment);
     }
     pay_answer (call, &payment);
 }

@@ -244,13 +244,46 @@ static size_t list_moves (struct service_call *call, struct id source, struct id
     return count;
 }
 
-void pay_move_undo_all (struct service_call *call, const struct payment *source)
+/* The payment, followed by all that its money has reached. */
+static size_t trace_moves (struct service_call *call, const struct payment *source, struct id list[MOVES_MAX])
 {
-    struct id list[MOVES_MAX] = {source->payment};
-    struct payment moved;
     size_t count = 1;
+    list[0] = source->payment;
     for (size_t i = 0; i < count && count < MOVES_MAX; i++)
         count = list_moves (call, list[i], list, count);
+    return count;
+}
+
+void pay_set_tender (struct service_call *call, struct payment *payment, uint64_t tender, uint64_t receipt)
+{
+    const uint64_t old = amount_max (payment->tender, PAY_TENDER_CASH);
+    for (struct pay_step *step = payment->steps; step < payment->steps + payment->steps_count; step++) {
+        if (step->kind != PAY_STEP_KIND_REFUND || step->has_tender || step->has_moved_to)
+            continue;
+        step->has_tender = true;
+        step->tender = old;
+    }
+    payment->first_tender = payment->has_first_tender ? payment->first_tender : old;
+    payment->has_first_tender = payment->has_tender = true;
+    payment->tender = tender;
+    payment_store_reversal (call, payment, payment->has_step ? &payment->step : NULL, receipt, false);
+}
+
+void pay_move_correct_all (struct service_call *call, const struct payment *source)
+{
+    struct id list[MOVES_MAX];
+    struct payment moved;
+    for (size_t count = trace_moves (call, source, list), mark = call->arena->used; count-- > 1;
+         call->arena->used = mark)
+        if (payment_load (call, &list[count], &moved))
+            pay_set_tender (call, &moved, source->tender, 0);
+}
+
+void pay_move_undo_all (struct service_call *call, const struct payment *source)
+{
+    struct id list[MOVES_MAX];
+    struct payment moved;
+    size_t count = trace_moves (call, source, list);
     for (const size_t mark = call->arena->used; count-- > 1; call->arena->used = mark)
         if (payment_load (call, &list[count], &moved) && payment_held (&moved) > 0)
             (void) undo_move (call, &moved);

@@ -35,6 +35,10 @@ uint64_t pay_move_credit (struct service_call *call, const struct pay_move *move
 void pay_move_onto_bill (struct service_call *call, const struct pay_move *move, uint64_t amount_minor);
 /* Returns all of a payment to the booking that it came from, or refuses. */
 void pay_move_back (struct service_call *call, const struct payment *payment);
+/* Stores the payment with that method, for the refunds that are still to come. `receipt` is 0 or goes to the customer. */
+void pay_set_tender (struct service_call *call, struct payment *payment, uint64_t tender, uint64_t receipt);
+/* Gives its method to what other bookings have of its money. */
+void pay_move_correct_all (struct service_call *call, const struct payment *source);
 /* Takes back what other bookings still have of its money. */
 void pay_move_undo_all (struct service_call *call, const struct payment *source);
 /* The processor takes money of a card that has moved on. The booking gets it back as a debt. It loads the payment again. */
