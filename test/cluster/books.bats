@@ -94,3 +94,14 @@ PYTHON
   matches '*2047-03-10,*,4300,item,Single,214.00,7.00,200.00,14.00,EUR*' "$(maitre report lines Linde 2047-01-01 2047-12-31 --csv)"
   matches 'Amounts in EUR*4300 *Single *214.00*' "$(maitre report lines Linde 2047-03-01 2047-03-31)"
 }
+
+@test "a payment that reaches a firm's lines says so" {
+  maitre catalog put-provider hotel Ulme --address 'Markt 2'
+  maitre catalog put-offer Ulme room Single --price 'EUR 100.00' --bucket-kind night \
+    --first-bucket 2047-01-01 --last-bucket 2047-12-31 --capacity 2
+  export MAITRE_PROVIDER=Ulme
+  maitre reserve create Single:2047-03-01:1 Single:2047-03-09:1 --for 'Ida Berg'
+  maitre invoice create 'Ida Berg' --lines 1 --separate --buyer-name Bolt
+  [[ $(maitre pay create 'Ida Berg' desk --amount 'EUR 10' 2>&1) != *warning* ]]
+  matches '*warning*--guest-only*' "$(maitre pay create 'Ida Berg' desk --amount 'EUR 120' 2>&1)"
+}

@@ -178,6 +178,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
                                 : cli_call_json (&directory, method, request, &seed, cli->all, &answer);
         if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_RECEIPTS)
             code = joint_add_receipts (&directory, request, answer.object);
+        if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_CREATE)
+            payment_warn_of_payers (&directory, request);
         if (code == CLI_OK && !paid)
             code = show (&directory, method, request, &answer);
         else

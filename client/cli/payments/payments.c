@@ -124,6 +124,27 @@ bool payment_each (struct directory *directory, const json_t *request, int *exit
     return several;
 }
 
+void payment_warn_of_payers (struct directory *directory, const json_t *request)
+{
+    struct pay_create_request *asked = directory->cli->json ? NULL : show_struct (&pay_create_request_type, request);
+    void *memory = NULL;
+    if (asked != NULL && asked->has_amount_minor && !asked->has_guest_only &&
+        cli_ask (directory->client, METHOD_NUMBER_PAY_BILL,
+            &(struct pay_bill_request){.about = asked->about, .has_with_lines = true, .with_lines = true}, NULL,
+            &memory) == MAITRE_OK) {
+        const struct pay_bill_reply *bill = memory;
+        for (size_t i = 0; bill->has_payers && i < bill->payments_count; i++) {
+            const struct payment *made = &bill->payments[i];
+            if (id_equal (&made->payment, &asked->payment) && !made->guest_only && !made->has_payer_id)
+                (void) cli_complain (CLI_OK,
+                    "warning: this is more than the guest owes, and the rest pays what others owe; if it was change or "
+                    "a firm's money, reverse the payment, and enter it with --guest-only or --payer-id");
+        }
+        free (memory);
+    }
+    free (asked);
+}
+
 int payment_stuck_request (struct cli *cli, json_t **request)
 {
     bool bad = false;

@@ -21,6 +21,9 @@ size_t payment_bills_in (const struct pay_bill_reply *reply, const struct bill *
 /* Pays what is due to each provider of a booking of several, as the request of pay.Create says; false: it is of one, and nothing was done. */
 bool payment_each (struct directory *directory, const json_t *request, int *exit_code);
 
+/* After a pay.Create with an amount: says so if the cluster lets it pay for other payers than the guest. */
+void payment_warn_of_payers (struct directory *directory, const json_t *request);
+
 /* Reads the options of `maitre pay stuck` into a new request for pay.List, and returns the exit code. After --help or
  * a usage error, *request is left as it was. */
 int payment_stuck_request (struct cli *cli, json_t **request);

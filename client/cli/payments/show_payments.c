@@ -196,7 +196,7 @@ static void show_list (struct directory *directory, const json_t *reply)
         grid_add (
             &grid, show_time (directory, payment->has_provider ? &payment->provider : NULL, payment->created_ms, when));
         show_money (&grid, payment->has_step ? step->amount_minor : payment->amount_minor, payment->currency);
-        grid_add (&grid, method_of (payment->way, payment->tender));
+        grid_add (&grid, payment->has_moved_from ? "moved" : method_of (payment->way, payment->tender));
         grid_add (&grid, state_of (payment));
         if (!payment->has_step)
             grid_add (&grid, "");
