@@ -480,20 +480,20 @@ static void charge_half_for_cancelling (struct id offer)
 static void test_payers__an_included_breakfast_shares_only_its_own_rooms_fee (void **state)
 {
     (void) state;
-    const struct id suite = world_id (w), stay = world_id (w);
+    const struct id loft = world_id (w), stay = world_id (w);
     struct extra breakfast = {
         BYTES_LITERAL ("b"), BYTES_LITERAL ("Breakfast"), 2000, EXTRA_BASIS_NIGHT, SET (tax_rate, 1900)};
     struct rate_plan plan = {
         .code = breakfast.code, .name = breakfast.name, SET (includes, &breakfast.code), .includes_count = 1};
-    assert_int_equal (CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = suite, .provider = hotel,
+    assert_int_equal (CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = loft, .provider = hotel,
                           .kind = OFFER_KIND_ROOM, .name = BYTES_LITERAL ("Suite"), .price_minor = 20000,
                           .currency = BYTES_LITERAL ("GBP"), SET (bucket_kind, BUCKET_KIND_NIGHT),
                           .first_bucket = today, .last_bucket = today + 30, .capacity = 1, SET (tax_rate, 2500),
                           SET (extras, &breakfast), .extras_count = 1, SET (rate_plans, &plan), .rate_plans_count = 1),
         STATUS_OK);
     charge_half_for_cancelling (twin);
-    charge_half_for_cancelling (suite);
-    struct reserve_item items[] = {{twin, today + 10}, {suite, today + 10, SET (rate_plan, plan.code)}};
+    charge_half_for_cancelling (loft);
+    struct reserve_item items[] = {{twin, today + 10}, {loft, today + 10, SET (rate_plan, plan.code)}};
     assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
                           .items = items, .items_count = 2),
         STATUS_OK);
