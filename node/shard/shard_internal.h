@@ -281,6 +281,7 @@ struct shard {
     uint64_t ready_index;      /* no-op of the present leadership */
     uint64_t leader_since_ms;
     uint64_t outdone_since_ms; /* since when another voter is clearly better; 0: none is */
+    uint64_t full_until_ms;    /* it has handed over for a full disk, and does not do so again before this */
     uint32_t far_end; /* the node to which the preferred voter last had a broken link, during this leadership */
     uint64_t balance_next_ms, balance_after_ms;
     uint64_t balance_tried_ms;   /* 0: never */

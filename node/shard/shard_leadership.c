@@ -2,6 +2,7 @@
 #include "node/shard/shard_internal.h"
 
 #define BETTER_FOR_MS 3000
+#define FULL_AGAIN_MS 1000 /* in which gossip says whether the others are full too */
 #define KEEPS_UP_ENTRIES 64
 #define LINK_KNOWN_MS 8000 /* after a node is back, its broken links are reported within this time */
 
@@ -114,14 +115,33 @@ static void await_broken_link (struct shard *self)
     }
 }
 
+/* A shard that lacks room only serves reads, so room does not make up for any other trouble. */
+static struct leadership_node weigh_room (struct leadership_node node, bool lacks_room)
+{
+    if (lacks_room && node.obstacle == LEADERSHIP_NO_OBSTACLE && leadership_is_troubled (&node))
+        node.obstacle = LEADERSHIP_DISK_FULL;
+    return node;
+}
+
 static void reconsider (struct shard *self, bool is_unable, bool may_return)
 {
     struct leadership_candidate candidates[RAFT_MEMBERS_MAX];
-    struct leadership_node own = *own_node (self);
+    const struct raft_member *member = raft_configuration_find (raft_configuration (self->raft), self->replica);
+    const bool lacks_room = member != NULL && shard_lacks_room (self, member->node);
+    struct leadership_node own = weigh_room (*own_node (self), lacks_room), others[RAFT_MEMBERS_MAX];
     if (is_unable)
         own.obstacle = LEADERSHIP_UNABLE;
     size_t count = list_candidates (self, candidates);
+    for (size_t i = 0; i < count; i++) {
+        others[i] = weigh_room (*candidates[i].node, lacks_room);
+        candidates[i].node = &others[i];
+    }
     const struct leadership_choice choice = leadership_choose (&own, candidates, count);
+    if (choice.reason == LEADERSHIP_URGENT && own.obstacle == LEADERSHIP_DISK_FULL) {
+        if (self->now_ms < self->full_until_ms)
+            return;
+        self->full_until_ms = self->now_ms + FULL_AGAIN_MS;
+    }
     /* A leader's bad network hides the better voters for moments, which must not restart the wait. */
     bool is_unsure = own.network_ms > 0 && count + 1 < raft_configuration (self->raft)->count;
     if (choice.reason == LEADERSHIP_BETTER && self->outdone_since_ms == 0)

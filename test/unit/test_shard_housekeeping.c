@@ -433,11 +433,39 @@ static void test_shard_housekeeping__a_rank_0_that_does_not_take_over_is_asked_e
     shard_world_settle (w);
 }
 
+static void test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use (void **state)
+{
+    (void) state;
+    crash_until_led_by (1);
+    const struct leadership_node full = {.obstacle = LEADERSHIP_DISK_FULL, .is_full = true};
+    w->view = (struct leadership_view){.has_trouble = true, .nodes = {[1] = full, full, {.sync_ms = 1400}}};
+    shard_world_run (w, 5000);
+    assert_int_equal (shard_world_leader (w), 1);
+}
+
+static void test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them (void **state)
+{
+    (void) state;
+    crash_until_led_by (1);
+    const uint64_t term = shard_world_status (w, 1).term;
+    for (int ms = 0; ms < 600; ms++) {
+        w->view = (struct leadership_view){.has_trouble = true};
+        w->view.nodes[shard_world_leader (w)] =
+            (struct leadership_node){.obstacle = LEADERSHIP_DISK_FULL, .is_full = true};
+        shard_world_run (w, 1);
+    }
+    assert_in_range (shard_world_status (w, 1).term - term, 1, 3);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__an_idle_shard_releases_a_hold_within_100_ms, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__an_expiry_on_its_way_is_not_proposed_again, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
