@@ -463,9 +463,10 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__an_idle_shard_releases_a_hold_within_100_ms, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
-            test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up, tear_down),
+            test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
-            test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them, set_up, tear_down),
+            test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them, set_up_balanced,
+            tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__an_expiry_on_its_way_is_not_proposed_again, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
