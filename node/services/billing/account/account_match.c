@@ -387,6 +387,33 @@ static uint64_t lost_share (const struct matching *work, const struct account_li
     return amount_share (amount_of (old), amount_less (was, now), was);
 }
 
+/* Portions are taken off the payment that refunds them, or else off what is not invoiced, or not paid. */
+static unsigned turn_to_lose (const struct account_state *account, const struct account_line *line)
+{
+    return line->paid[account->refunding_fund] > 0 ? 0 : 1 + 2U * (line->invoice != 0) + (account_claim (line) == 0);
+}
+
+/* The line's part of the portions that a dish has lost. */
+static uint64_t lost_portions (const struct matching *work, size_t at)
+{
+    const struct account_line *old = work->match->origins[at].line;
+    const unsigned turn = turn_to_lose (work->account, old);
+    uint64_t safer = 0, now = 0;
+    bool loses_early = false;
+    meter_charge (work->match->count + work->count);
+    for (size_t i = 0; i < work->match->count; i++) {
+        const struct account_line *other = work->match->origins[i].line;
+        if (i == at || !other->sold || !account_same_source (other, old))
+            continue;
+        const unsigned others_turn = turn_to_lose (work->account, other);
+        safer += others_turn > turn || (others_turn == turn && i < at) ? units_of (other) : 0;
+        loses_early = loses_early || others_turn > turn;
+    }
+    for (size_t i = 0; i < work->count; i++)
+        now += account_same_source (&work->pieces[i].whole, old) ? work->pieces[i].left : 0;
+    return loses_early && now > 0 ? amount_less (units_of (old), amount_less (now, safer)) : 0;
+}
+
 void account_match (struct account_state *account, const struct folio *folio, struct account_match *match)
 {
     struct matching work = {
@@ -401,8 +428,11 @@ void account_match (struct account_state *account, const struct folio *folio, st
             match->origins[match->count++] = (struct account_origin){.line = old, .left = units_of (old)};
     }
     for (size_t i = 0; i < match->count; i++) {
-        match->origins[i].lost = lost_share (&work, match->origins[i].line);
-        match->origins[i].fee_rate = fee_rate_of (match, match->origins[i].line);
+        const struct account_line *old = match->origins[i].line;
+        const bool is_dish = folio->bill.kind == BILL_KIND_ORDER && old->sold &&
+                             old->shown.kind == INVOICE_LINE_KIND_ITEM && !account_is_shared (old);
+        match->origins[i].lost = is_dish ? lost_portions (&work, i) : lost_share (&work, old);
+        match->origins[i].fee_rate = fee_rate_of (match, old);
     }
     claim_in_turn (&work, false);
     for (size_t i = match->count; i-- > 0;) /* what was given up comes back, the latest first */

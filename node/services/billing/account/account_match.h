@@ -17,7 +17,7 @@ struct account_origin {
     struct account_line *line;
     struct account_heir *heirs;
     uint64_t left;         /* its units that no heir has */
-    uint64_t lost;         /* of a shared line: its part of what the item costs less */
+    uint64_t lost;         /* its part of the units that an item of several payers has lost */
     uint64_t stayed_minor; /* what its heirs on the same days cost */
     uint64_t fee_minor;    /* its share of the new fees */
     uint64_t fee_rate;     /* the VAT rate of a fee that replaces it, or ACCOUNT_UNKNOWN */

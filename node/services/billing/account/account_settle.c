@@ -278,6 +278,15 @@ static void redirect_refund (struct account_state *account, size_t fund)
             exchange (account, account->lines[i], fund, account->refunding_fund);
 }
 
+/* Diners who pay for their own dishes are one payer, so what one has paid too much must not pay for the others. */
+static void promise_to_diner (struct account_state *account, size_t f)
+{
+    struct account_fund *fund = &account->funds[f];
+    if (account->bill.kind == BILL_KIND_ORDER && fund->lines_count > 0 && fund->payer == ACCOUNT_GUEST &&
+        fund->is_captured && !fund->is_advance)
+        fund->promised_minor = amount_max (fund->promised_minor, credit_of (account, f));
+}
+
 /* A voided charge goes back in one refund, from the newest of its payments that covers it. */
 static void join_refunds (struct account_state *account, struct account_line *credit)
 {
@@ -331,6 +340,7 @@ void account_settle (struct account_state *account, const struct folio *folio)
             TO_CREDIT);
         if (account->refunding_fund != 0)
             redirect_refund (account, f);
+        promise_to_diner (account, f);
         earmark (account, f);
     }
     const bool has_spared_tips = use_all_credit (account);

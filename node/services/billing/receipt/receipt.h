@@ -65,6 +65,7 @@ struct receipt_book_line {
     int64_t price_minor;                                   /* of that quantity; 0: it is not sold */
     uint64_t allocated_minor, allowed_minor, credit_minor; /* in the account, of the payments that have receipts */
     uint64_t share_minor;                                  /* of the movement */
+    uint64_t whole_minor, whole_quantity;                  /* of the account's lines that it pays in full */
     int64_t moved_minor; /* what the next document adds to its paid amount; negative for a refund receipt */
 };
 

@@ -83,6 +83,11 @@ static void add_lines (struct receipt_book *book, struct folio_booking booking, 
             *(sold ? &line->allocated_minor : &line->credit_minor) += account->funds[f].is_captured ? from->paid[f] : 0;
         line->share_minor +=
             movement != NULL && (sold || movement->step->kind == PAY_STEP_KIND_REFUND) ? movement->shares[i] : 0;
+        if (movement != NULL && sold && movement->shares[i] == account_price (from) &&
+            (from->source.traits & FOLIO_DIVISIBLE) == 0) {
+            line->whole_minor += movement->shares[i];
+            line->whole_quantity += from->shown.quantity;
+        }
         if (line->period == 0)
             line->period = period_of (book->call, booking.reservation, from);
         line->quantity += sold ? from->shown.quantity : 0;

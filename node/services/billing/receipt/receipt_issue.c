@@ -30,6 +30,8 @@ static struct receipt_line describe (const struct receipt_book_line *line, uint6
     /* A part payment is for a share of every unit, even if it happens to be the price of some. */
     if (quantity == 0 && (!grown || earlier || amount_minor == price_minor))
         quantity = units_for (amount_minor, all, earlier ? was->price_minor : price_minor);
+    if (quantity == 0 && amount_minor == line->whole_minor)
+        quantity = line->whole_quantity;
     bool partial = quantity == 0 && all > 0;
     return (struct receipt_line){.name = was->name,
         .quantity = partial        ? all
