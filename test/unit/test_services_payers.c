@@ -551,12 +551,93 @@ static void test_payers__another_bill_needs_no_reason_for_having_no_vat (void **
         assert_int_not_equal (issued.missing[i], INVOICE_CONTENT_EXEMPTION_NOTE);
 }
 
+/* Three glasses of wine at 21.00, each on the invoice of another diner. */
+static struct id round_of_wine (void)
+{
+    const struct id order = world_id (w);
+    DO (ORDER_PLACE, order_place, .order = order, .provider = hotel, .lines = &(struct order_line){wine, 3},
+        .lines_count = 1);
+    DO (ORDER_ADVANCE, order_advance, .order = order, .event = ORDER_EVENT_KIND_ACCEPT);
+    for (const char *name = "abc"; *name != '\0'; name++)
+        DO (INVOICE_CREATE, invoice_create, .about = order, SET (buyer_name, bytes_text (name)), SET (separate, true),
+            LIST (shares, struct invoice_share, {1, SET (quantity, 1)}));
+    return order;
+}
+
+static void test_payers__a_refunded_portion_is_that_of_the_named_payment (void **state)
+{
+    (void) state;
+    const struct id order = round_of_wine (), first = PAY (order, SET (payer_id, 1));
+    (void) PAY (order, SET (payer_id, 3));
+    (void) PAY (order, SET (payer_id, 2));
+    DO (PAY_REFUND, pay_refund, .payment = first, SET (line, 1));
+    assert_int_equal (step_of (first).amount_minor, 2100);
+    expect_bill (order, 0, 0, 2100);
+}
+
+static void test_payers__a_struck_portion_is_an_unpaid_one (void **state)
+{
+    (void) state;
+    const struct id order = round_of_wine ();
+    (void) PAY (order, SET (payer_id, 3));
+    DO (ORDER_STRIKE, order_strike, .order = order, .line = 1);
+    expect_bill (order, 0, 2100, 0);
+}
+
+static void test_payers__a_receipt_has_the_diners_own_portions (void **state)
+{
+    (void) state;
+    struct pay_receipts_reply reply;
+    const struct id order = round_of_wine (), payment = PAY (order, SET (payer_id, 2));
+    ask (METHOD_NUMBER_PAY_RECEIPTS, &(struct pay_receipts_request){payment}, &reply);
+    assert_int_equal (reply.receipts->lines->quantity, 1);
+    assert_false (reply.receipts->lines->partial);
+}
+
+static void test_payers__a_diners_struck_dish_pays_for_nobody_else (void **state)
+{
+    (void) state;
+    const struct id order = dinner ();
+    (void) PAY (order, LIST (bill_lines, uint64_t, 2));
+    DO (ORDER_STRIKE, order_strike, .order = order, .line = 2);
+    expect_bill (order, 700, 0, 2100);
+}
+
+static void test_payers__a_new_invoice_corrects_a_wrong_guess (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (2);
+    (void) PAY (stay, SET (amount_minor, 5000));
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+    DO (INVOICE_CREDIT, invoice_credit, .provider = hotel, .number = 1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), .has_payments = true);
+    expect_bill (stay, 0, 22000, 5000);
+}
+
+static void test_payers__an_invoice_warns_when_it_takes_a_firms_lines (void **state)
+{
+    (void) state;
+    struct invoice_reply reply;
+    const struct id stay = stay_of (2);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+    change_to (stay, 1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Ann")));
+    world_reply (w, &invoice_reply_type, &reply);
+    assert_true (reply.has_warning);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_payers__reinstating_takes_no_goodwill_from_another_payers_fee),
+        TEST (test_payers__an_invoice_warns_when_it_takes_a_firms_lines),
+        TEST (test_payers__a_refunded_portion_is_that_of_the_named_payment),
+        TEST (test_payers__a_struck_portion_is_an_unpaid_one),
+        TEST (test_payers__a_receipt_has_the_diners_own_portions),
+        TEST (test_payers__a_diners_struck_dish_pays_for_nobody_else),
+        TEST (test_payers__a_new_invoice_corrects_a_wrong_guess),
         TEST (test_payers__an_included_breakfast_shares_only_its_own_rooms_fee),
         TEST (test_payers__reinstating_leaves_each_payer_their_earlier_fee),
         TEST (test_payers__a_corrected_method_follows_the_money),

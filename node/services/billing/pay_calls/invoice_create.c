@@ -22,6 +22,7 @@ struct draft {
     size_t named;          /* payments that were found */
     uint64_t credit_minor; /* that can move between its bookings */
     bool uses_deposit[INVOICE_BOOKINGS_COUNT_MAX];
+    bool takes_lines;
 };
 
 /* ---- the lines of one booking */
@@ -242,6 +243,7 @@ static void note_payments (
     struct draft *draft, const struct settlement *settlement, const struct invoice_payer *entered)
 {
     draft->named += entered->named;
+    draft->takes_lines |= entered->takes_lines;
     draft->credit_minor += settlement_credit_of (settlement, entered->payer);
     for (size_t f = 1; f < settlement->account.funds_count; f++) {
         const struct payment *payment = &settlement->payments[f - 1];
@@ -334,6 +336,10 @@ static bool add_up (struct service_call *call, struct draft *draft)
         return false;
     const uint64_t pooled_minor =
         invoice->has_payer_id && invoice->has_bookings ? amount_min (draft->credit_minor, invoice->due_minor) : 0;
+    for (size_t i = 0; i < invoice->bookings_count; i++) /* the rest would go back to the guest */
+        if (draft->uses_deposit[i] && draft->credit_minor > pooled_minor &&
+            !rights_check_waiter (call, &invoice->provider, RIGHT_CORRECT, "also"))
+            return false;
     invoice->due_minor -= pooled_minor;
     invoice->refunding_minor -= pooled_minor;
     invoice_set_paid (invoice);
@@ -363,6 +369,7 @@ static struct draft *compose (struct service_call *call)
         return NULL;
     }
     draft->position = draft->named = draft->credit_minor = 0;
+    draft->takes_lines = false;
     draft->untaxed = (struct invoice_untaxed){0};
     *invoice = (struct invoice){.kind = INVOICE_KIND_INVOICE,
         .about = request->about,
@@ -410,6 +417,17 @@ static void cover (struct service_call *call, const struct invoice *invoice, con
     settlement_close (settlement);
 }
 
+static const char *warning_of (const struct draft *draft, const struct invoice_create_request *request)
+{
+    if (draft->invoice.unclear_payments_count > 0)
+        return "It is not known whose money had paid for these lines. If the amount due is wrong, reverse the invoice, "
+               "and issue it again with the buyer's payments.";
+    return draft->takes_lines && !request->has_lines && !request->has_shares
+               ? "This invoice also has lines that were another payer's. If that is wrong, reverse it, and choose its "
+                 "lines."
+               : NULL;
+}
+
 void invoice_create_apply (struct service_call *call)
 {
     struct draft *draft = compose (call);
@@ -429,7 +447,7 @@ void invoice_create_apply (struct service_call *call)
         for (size_t i = 0; i < invoice->bookings_count; i++)
             pay_release_credit (call, &draft->bookings[i].about, &invoice->provider);
     }
-    invoice_answer (call, &draft->invoice);
+    invoice_answer (call, &draft->invoice, warning_of (draft, call->request));
 }
 
 void invoice_preview_read (struct service_call *call)

@@ -35,7 +35,7 @@ bool invoice_refuse_detail (struct service_call *call, const char *field, const 
     return false;
 }
 
-void invoice_answer (struct service_call *call, const struct invoice *issued)
+void invoice_answer (struct service_call *call, const struct invoice *issued, const char *warning)
 {
     struct invoice_reply reply = {.provider = issued->provider,
         .number = issued->number,
@@ -47,9 +47,8 @@ void invoice_answer (struct service_call *call, const struct invoice *issued)
         .has_missing = issued->has_missing,
         .missing = issued->missing,
         .missing_count = issued->missing_count,
-        .has_warning = issued->unclear_payments_count > 0,
-        .warning = BYTES_LITERAL ("It is not known whose money had paid for these lines. If the amount due is wrong, "
-                                  "reverse the invoice, and issue it again with the buyer's payments.")};
+        .has_warning = warning != NULL,
+        .warning = bytes_text (warning != NULL ? warning : "")};
     service_reply_ok (call, &invoice_reply_type, &reply);
 }
 

@@ -42,7 +42,7 @@ void invoice_credit_apply (struct service_call *call)
         return;
     (void) invoice_trim (request->has_note, request->note, &note);
     struct invoice credit = settlement_credit (call, &invoice, note);
-    invoice_answer (call, &credit);
+    invoice_answer (call, &credit, NULL);
 }
 
 /* ---- invoice.Pay */

@@ -54,6 +54,16 @@ static bool crosses (struct account_state *account, size_t fund, uint64_t number
     return found;
 }
 
+/* Whether the fund came as the guest's money, and an earlier invoice for these lines has only taken it for its buyer's. */
+static bool was_guessed (const struct settlement *settlement, size_t fund, uint64_t number)
+{
+    const struct payment *payment = &settlement->payments[fund - 1];
+    const struct account_scope guests = {.by_payer = true, .by_invoice = true, .invoice = number};
+    return payment->guest_only && !payment->has_payer_id &&
+           account_paid_by (&settlement->account, ACCOUNT_ON_INVOICE (number), fund) >
+               account_paid_by (&settlement->account, guests, fund);
+}
+
 struct invoice_payer invoice_payer_enter (
     struct settlement *settlement, const struct invoice_covered *covered, struct bytes buyer_name, bool stores)
 {
@@ -72,17 +82,23 @@ struct invoice_payer invoice_payer_enter (
     for (size_t f = 1; f < account->funds_count && has_ids; f++) {
         const struct payment *payment = &settlement->payments[f - 1];
         const bool is_known = request->has_payments || payment->has_payer_id;
-        if (is_named (request, payment)) {
-            assign (settlement, f, result.payer, stores);
-            result.named++;
-        }
+        const bool is_guessed = was_guessed (settlement, f, covered->number),
+                   is_assigned = is_named (request, payment) || (is_guessed && is_known);
+        result.named += is_named (request, payment);
+        if (is_assigned)
+            assign (settlement, f, is_named (request, payment) ? result.payer : ACCOUNT_GUEST, stores);
         const bool has_crossed = crosses (account, f, covered->number, result.payer, is_known);
-        result.frees_money |=
-            payment->way != PAY_WAY_DESK && ((has_crossed && is_known) || is_named (request, payment));
-        result.is_unclear[f] = (has_crossed && !is_known) ||
+        result.frees_money |= payment->way != PAY_WAY_DESK && ((has_crossed && is_known) || is_assigned);
+        result.is_unclear[f] = ((has_crossed || is_guessed) && !is_known) ||
                                (guesses && account_paid_by (account, ACCOUNT_OF_PAYER (result.payer), f) +
                                                    account_paid_by (account, ACCOUNT_CREDIT_OF (result.payer), f) >
                                                0);
+    }
+    const bool is_split = account_next_payer (account, &(uint64_t){ACCOUNT_GUEST});
+    for (size_t i = 0; i < account->lines_count && has_ids && is_split; i++) {
+        const struct account_line *line = account->lines[i];
+        result.takes_lines |= line->invoice == covered->number && line->payer != result.payer &&
+                              (line->payer != ACCOUNT_GUEST || result.payer != covered->number);
     }
     if (has_ids)
         account_rename (account, result.payer, covered->number);

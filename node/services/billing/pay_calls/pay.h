@@ -67,7 +67,7 @@ struct invoice_untaxed {
 bool invoice_set_details (
     struct service_call *call, struct folio_booking booking, struct invoice_untaxed untaxed, struct invoice *invoice);
 
-void invoice_answer (struct service_call *call, const struct invoice *issued);
+void invoice_answer (struct service_call *call, const struct invoice *issued, const char *warning /* or NULL */);
 /* The one that the request names, or else the name in the booking. Empty if there is none. */
 struct bytes invoice_buyer_name (struct service_call *call, const struct invoice *invoice, uint64_t kind);
 
@@ -187,7 +187,8 @@ bool pay_lines_choose (
 struct invoice_payer {
     bool frees_money; /* that goes back to a card or wallet without anybody's hand */
     uint64_t payer;
-    size_t named; /* payments that the request names */
+    size_t named;     /* payments that the request names */
+    bool takes_lines; /* of another payer, in an account that has several */
     bool is_unclear[ACCOUNT_FUNDS_MAX];
 };
 /* Adds the invoice, whose number its lines have, to the account. With `stores`, the named payments keep their new payer. */

@@ -231,7 +231,10 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
             "the booking is in another currency; pay in that one", "currency");
     else if (full)
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
-            "there are too many payments for this booking; pay the rest at the desk", &refusal);
+            request->way == PAY_WAY_DESK
+                ? "there are too many payments for this booking; lower its bill, and post the rest to a new booking"
+                : "there are too many payments for this booking; pay the rest at the desk",
+            &refusal);
     else if (payment->amount_minor == 0 || (due == 0 && amount_minor > 0 && !bill->open && !request->advance))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
             page_is_open ? "a card payment page is open for this amount; finish that payment, or cancel it first"
