@@ -31,6 +31,13 @@ bool leadership_is_troubled (const struct leadership_node *node)
            !leadership_is_quick (delay_ms (node), 0);
 }
 
+struct leadership_node leadership_disk_of (const struct leadership_node *node)
+{
+    return (struct leadership_node){.obstacle = node->is_full ? LEADERSHIP_DISK_FULL : LEADERSHIP_NO_OBSTACLE,
+        .sync_ms = node->sync_ms >= BALANCE_SYNC_MS ? node->sync_ms : 0,
+        .is_full = node->is_full};
+}
+
 static bool is_among (const struct leadership_node *node, const struct best *best)
 {
     return node->obstacle == best->obstacle && leadership_is_quick (delay_ms (node), best->delay_ms) &&

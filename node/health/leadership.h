@@ -38,6 +38,9 @@ struct leadership_node {
     bool disk_hangs; /* the present sync takes much longer than its usual ones; known only of the own node */
 };
 
+/* What still holds of a node that has stopped reporting. */
+struct leadership_node leadership_disk_of (const struct leadership_node *node);
+
 /* What a node knows of all nodes. All zeros means that nothing is wrong. */
 struct leadership_view {
     struct leadership_node nodes[LEADERSHIP_NODES_MAX + 1]; /* by number */

@@ -3,6 +3,7 @@
 
 #define BETTER_FOR_MS 3000
 #define FULL_AGAIN_MS 1000 /* in which gossip says whether the others are full too */
+#define RETRY_MS 1000      /* of a handover that a bad network has broken off */
 #define KEEPS_UP_ENTRIES 64
 #define LINK_KNOWN_MS 8000 /* after a node is back, its broken links are reported within this time */
 
@@ -84,7 +85,8 @@ static size_t list_candidates (const struct shard *self, struct leadership_candi
 
 static bool hand_over (struct shard *self, const struct leadership_candidate *successor)
 {
-    self->outdone_since_ms = 0;
+    if (self->outdone_since_ms != 0 && self->now_ms >= BETTER_FOR_MS)
+        self->outdone_since_ms = self->now_ms - BETTER_FOR_MS + RETRY_MS;
     return shard_raft_step (self, &(struct raft_event){.type = RAFT_TRANSFER, .replica = successor->replica}) ==
            STATUS_OK;
 }

@@ -91,10 +91,20 @@ static void test_links__the_round_trip_omits_the_wait_for_the_next_pulse (void *
     assert_in_range (links_round_trip_ms (&here, 1), 39, 40);
 }
 
+static void test_leadership__a_silent_node_does_not_pass_for_sound (void **state)
+{
+    (void) state;
+    const struct leadership_node full = {.obstacle = LEADERSHIP_DISK_FULL, .is_full = true},
+                                 silent = leadership_disk_of (&full);
+    assert_int_equal (
+        leadership_choose (&full, &(struct leadership_candidate){2, &silent, 1}, 1).reason, LEADERSHIP_STAYS);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_leadership__goes_to_the_best_voter),
+        cmocka_unit_test (test_leadership__a_silent_node_does_not_pass_for_sound),
         cmocka_unit_test (test_leadership__settles_under_any_lasting_conditions),
         cmocka_unit_test (test_links__a_link_is_broken_while_a_live_peer_echoes_nothing),
         cmocka_unit_test (test_links__the_round_trip_omits_the_wait_for_the_next_pulse),

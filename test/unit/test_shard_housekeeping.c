@@ -457,11 +457,26 @@ static void test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_g
     assert_in_range (shard_world_status (w, 1).term - term, 1, 3);
 }
 
+static void test_shard_housekeeping__a_handover_that_a_bad_network_loses_is_soon_repeated (void **state)
+{
+    (void) state;
+    crash_until_led_by (1);
+    w->view = (struct leadership_view){.has_trouble = true, .nodes[1].network_ms = 150};
+    w->on_raft = deaf;
+    shard_world_run (w, 3500);
+    assert_int_equal (shard_world_leader (w), 1);
+    w->on_raft = NULL;
+    shard_world_run (w, 1500);
+    assert_int_not_equal (shard_world_leader (w), 1);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__an_idle_shard_releases_a_hold_within_100_ms, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__a_handover_that_a_bad_network_loses_is_soon_repeated, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
