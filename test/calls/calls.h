@@ -112,6 +112,7 @@ struct calls_cluster {
 };
 
 struct calls_world {
+    uint64_t first_rules;                /* the cluster version at which it began */
     const struct calls_cluster *cluster; /* NULL: the world runs the services itself */
     struct codec_random random;
     struct calls_shard shards[CALLS_SHARDS + 1];

@@ -150,9 +150,22 @@ static bool buys_elsewhere (struct calls_shard *shard, const struct id *customer
 }
 
 struct remains {
+    struct calls_world *world;
     struct id ids[CALLS_KNOWN_MAX], provider;
     size_t count;
 };
+
+/* At cluster version 2, a booking that moved away left no trace at its provider. It keeps that id as the only reader of its note. */
+static bool only_guards_note (const struct remains *gone, struct bytes key, struct bytes value)
+{
+    if (gone->world->first_rules > RULES_2 || key.data[0] != TABLE_RESERVATION)
+        return false;
+    const struct reservation *moved = calls_decode (gone->world, &reservation_type, value);
+    size_t count = 0;
+    for (size_t at = 0; at + ID_SIZE <= value.len; at++)
+        count += memcmp (value.data + at, gone->provider.b, ID_SIZE) == 0;
+    return count == 1 && id_equal (&moved->note_for, &gone->provider);
+}
 
 /* It ignores what the layouts say of owners, so it finds a table whose layout lacks one. */
 static bool check_row (void *argument, struct bytes key, struct bytes value)
@@ -169,7 +182,7 @@ static bool check_row (void *argument, struct bytes key, struct bytes value)
         if (contains (key, &gone->ids[i]) ||
             (i == 0 && type != NULL && key.data[0] != TABLE_EVENT && key.data[0] != TABLE_PROVIDER &&
                 key.data[0] != TABLE_CALENDAR && key.data[0] != TABLE_HOOK && /* their maker may be any id */
-                contains (value, &gone->provider))) {
+                contains (value, &gone->provider) && !only_guards_note (gone, key, value))) {
             static char what[80];
             snprintf (what, sizeof what, "a row of table %u remains of a deleted provider", key.data[0]);
             calls_fail (what, &gone->ids[i]);
@@ -182,6 +195,7 @@ static void check_nothing_remains (struct calls_shard *shard, const struct id *p
     struct remains *gone = calls_zero (&shard->world->step_arena, sizeof *gone);
     struct key at = {.len = 0}, first = key_table (TABLE_PROVIDER);
     gone->provider = *provider;
+    gone->world = shard->world;
     while (rows_next (&shard->rows, key_table (TABLE_DELETED), &at)) {
         gone->ids[gone->count] = rows_last_id (&at);
         gone->count += !buys_elsewhere (shard, &gone->ids[gone->count]);
