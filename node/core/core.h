@@ -78,9 +78,10 @@ struct replica {
     struct shard_log_keep log_keep;
     uint64_t archived_index, archived_term; /* how far an archiver has read the log here, and in which term */
     struct store_import *import;
-    bool shedding;     /* its history leaves memory */
-    bool warming;      /* its table comes into memory */
-    uint8_t *incoming; /* of the import: a chunk that is not complete yet */
+    struct ingest *ingest; /* of that import, or NULL: node/upkeep/ingest.h */
+    bool shedding;         /* its history leaves memory */
+    bool warming;          /* its table comes into memory */
+    uint8_t *incoming;     /* of the import: a chunk that is not complete yet */
     size_t incoming_len;
     bool suspect;
     bool read_failed;             /* by a failpoint */

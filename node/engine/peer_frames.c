@@ -140,7 +140,8 @@ static void receive_chunk (struct upkeep *upkeep, uint32_t node, struct bytes it
         return;
     }
     struct replica *replica = replica_of (core, (uint32_t) chunk.shard);
-    if (replica == NULL || !takes_chunk (core, replica, node, chunk.data.len))
+    if (replica == NULL || (upkeep->ingester != NULL && upkeep->ingester != replica) ||
+        !takes_chunk (core, replica, node, chunk.data.len))
         return;
     /* The last chunk makes the snapshot live in a batch of its own: everything that the replica asked to write before
      * must be on disk by then. If it is not, the chunk is dropped; it comes again. */

@@ -83,6 +83,8 @@ struct shard_snapshot_ops {
     enum status (*finish) (
         void *context, uint32_t shard, uint64_t index, uint64_t term, const struct raft_configuration *members);
     void (*abort) (void *context, uint32_t shard);
+    /* Optional. After the last chunk: false while the import is being made durable. It is asked again with each repeat. */
+    bool (*is_ready) (void *context, uint32_t shard);
 };
 
 /* What the guarded code is running for. */

@@ -205,6 +205,7 @@ struct snapshot_out {
 };
 
 struct snapshot_in {
+    bool has_last; /* chunk `next` is stored, but not acknowledged before the import is ready */
     bool active;
     uint64_t from, id, term;
     uint64_t next;

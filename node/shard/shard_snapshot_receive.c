@@ -157,7 +157,8 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
     }
     maitre_assert (in->active);
     maitre_assert (in->from == chunk->from);
-    enum status status = self->snapshot_ops->chunk (self->snapshot_context, self->shard, chunk->data);
+    enum status status =
+        in->has_last ? STATUS_OK : self->snapshot_ops->chunk (self->snapshot_context, self->shard, chunk->data);
     /* Damaged where it came from, or no room for it here: no reason to end this process. */
     if (status == STATUS_INVALID_ARGUMENT || status == STATUS_RESOURCE_EXHAUSTED) {
         receive_abort (self);
@@ -166,6 +167,13 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
     }
     if (status != STATUS_OK) {
         shard_fail (self, "a snapshot's chunk could not be stored");
+        return;
+    }
+    in->has_last = in->has_last || chunk->last;
+    if (in->has_last && (!chunk->last || (self->snapshot_ops->is_ready != NULL &&
+                                             !self->snapshot_ops->is_ready (self->snapshot_context, self->shard)))) {
+        in->progress_ms = self->now_ms;
+        ack_emit (self, chunk, in->next, true, false);
         return;
     }
     in->next++;

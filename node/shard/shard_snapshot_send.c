@@ -215,6 +215,8 @@ void shard_snapshot_acked (struct shard *self, const struct snapshot_ack *ack)
         out->progress_ms = self->now_ms;
     } else if (ack->sequence == out->acked && out->repeats < 2) {
         out->repeats++;
+        if (out->read_last && out->acked + 1 == out->next) /* the receiver may be making it durable */
+            out->progress_ms = self->now_ms;
     }
 }
 

@@ -461,7 +461,7 @@ void flush_step (struct upkeep *upkeep)
     if (upkeep->mending != MEND_NONE || upkeep->flushing_count > 0 || !is_check_due (upkeep))
         return;
     /* On a slow disk one round after the other would keep snapshots out until their sender gives up. */
-    if (waits_for_chunk (upkeep) || waits_for_merging (upkeep))
+    if (upkeep->ingester != NULL || waits_for_chunk (upkeep) || waits_for_merging (upkeep))
         return;
     sweep (upkeep);
     upkeep->flush_building = 0;

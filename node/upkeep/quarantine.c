@@ -98,6 +98,8 @@ void mend_begin (struct upkeep *upkeep)
     struct core *core = upkeep->core;
     if (upkeep->mending != MEND_NONE)
         return;
+    if (upkeep->ingester != NULL) /* the copy will not have that generation */
+        import_end (upkeep->ingester);
     store_state_hold (core->store);
     mend_at_start (core);
     event_log (EVENT_LOG_WARN, "the state database is made anew from what can be read: check the disk",

@@ -1,7 +1,7 @@
 /* Snapshots out of and into the state database, and the state under a shard that an import exchanges. */
 #include <stdlib.h>
 
-#include "node/upkeep/upkeep.h"
+#include "node/upkeep/ingest.h"
 #include "schemas/runtime/planted.h"
 
 /* ---- the services' view: whichever table is live */
@@ -182,7 +182,7 @@ static void close_snapshot (void *context, void *snapshot)
 bool flusher_disk_try (struct upkeep *upkeep)
 {
     maitre_assert (!upkeep->disk_held);
-    upkeep->disk_held = pthread_mutex_trylock (&upkeep->flusher.disk) == 0;
+    upkeep->disk_held = !atomic_load (&upkeep->ingesting) && pthread_mutex_trylock (&upkeep->flusher.disk) == 0;
     if (!upkeep->disk_held)
         upkeep->disk_refused_ms = upkeep->core->now_ms;
     return upkeep->disk_held;
@@ -301,6 +301,8 @@ static enum status take_chunk (void *context, uint32_t shard, struct bytes data)
 
 void import_end (struct replica *replica)
 {
+    if (replica->ingest != NULL)
+        (void) ingest_end (replica, &(uint32_t){0}, &(struct store_error){""});
     store_import_close (&replica->import); /* its own files alone: no lock */
     free (replica->incoming);
     replica->incoming = NULL;
@@ -334,6 +336,23 @@ static bool install (struct core *core, struct replica *replica, uint32_t genera
     return status == STATUS_OK;
 }
 
+/* Between these, waiting for the last chunk's repeat is worth it, and its sender does not give up meanwhile. */
+#define BESIDE_SYNC_MS_MIN 100
+#define BESIDE_SYNC_MS_MAX 1200
+
+static bool is_import_ready (void *context, uint32_t shard)
+{
+    struct upkeep *upkeep = context;
+    struct replica *replica = replica_of (upkeep->core, shard);
+    const uint32_t sync_ms = upkeep->core->leadership.nodes[upkeep->core->config.node].sync_ms;
+    if (replica->import == NULL || replica->ingest != NULL || sync_ms < BESIDE_SYNC_MS_MIN ||
+        sync_ms > BESIDE_SYNC_MS_MAX)
+        return true; /* no chunk is taken while an ingest runs */
+    ingest_begin (upkeep, replica);
+
+    return replica->ingest == NULL;
+}
+
 static enum status finish_import (
     void *context, uint32_t shard, uint64_t index, uint64_t term, const struct raft_configuration *members)
 {
@@ -344,9 +363,11 @@ static enum status finish_import (
     struct store_error error = {"injected"};
     maitre_assert (!replica_unwritten (replica));
     maitre_assert (upkeep->disk_held);
-    enum status status = failpoint (FAILPOINT_SNAPSHOT_FINISH_BEFORE)
-                             ? STATUS_INTERNAL
-                             : store_import_finish (replica->import, &generation, &error);
+    if (replica->import == NULL)
+        return STATUS_UNAVAILABLE; /* mend_begin has ended it */
+    enum status status = failpoint (FAILPOINT_SNAPSHOT_FINISH_BEFORE) ? STATUS_INTERNAL
+                         : replica->ingest != NULL                    ? ingest_end (replica, &generation, &error)
+                                                   : store_import_finish (replica->import, &generation, &error);
     if (status == STATUS_DATA_LOSS) { /* to find a place for the new file it reads some that are there */
         import_end (replica);
         damage_beside (upkeep, error.text);
@@ -388,4 +409,5 @@ const struct shard_snapshot_ops snapshot_ops = {
     .chunk = take_chunk,
     .finish = finish_import,
     .abort = abort_import,
+    .is_ready = is_import_ready,
 };

@@ -119,6 +119,8 @@ struct upkeep {
     struct store_batch **flush_batches;
     size_t flush_batches_count;
 
+    struct replica *ingester; /* the one that has an ingest (ingest.h), or NULL */
+    atomic_bool ingesting;    /* its thread has not done its work */
     bool disk_held;           /* flusher.disk, by the reactor: while it takes a snapshot's chunk */
     uint64_t disk_refused_ms; /* when it last took none, for the flusher had the disk; 0: never */
     bool shedding;            /* some replica may be */

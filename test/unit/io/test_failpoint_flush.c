@@ -178,11 +178,47 @@ static void test_failpoint_flush__a_snapshot_comes_in_beside_a_slow_write_back (
     fixture_close (&fixture);
 }
 
+static void test_failpoint_flush__a_slow_node_answers_while_it_takes_a_snapshot_in (void **state)
+{
+    (void) state;
+    char error[FAILPOINT_ERROR_BYTES];
+    fixture_init (&fixture, 3, 1);
+    for (uint32_t node = 1; node <= 2; node++)
+        fixture.nodes[node].config.limits.flush_ms = 20;
+    assert_int_equal (failpoint_allow ("", error), STATUS_OK);
+    fixture_start_all (&fixture);
+    struct fixture_offer offer = fixture_offer_new (&fixture, 1, "inn", 1);
+    fixture_stop (&fixture, 3, true);
+    for (uint64_t bucket = 0; bucket < 330; bucket++) {
+        zmq_poll (NULL, 0, bucket < 300 ? 0 : 30);
+        book (&offer, bucket);
+    }
+    fixture_stop (&fixture, 1, true);
+    fixture_stop (&fixture, 2, true);
+    fixture.nodes[2].config.limits.flush_ms = fixture.nodes[3].config.limits.flush_ms = 600000;
+    set ("log.write.before", "delay:150");
+    set ("state.ingest.before", "delay:4000");
+    const uint64_t begun = hits (FAILPOINT_STATE_INGEST_BEFORE), ended = hits (FAILPOINT_STATE_INGEST_AFTER),
+                   loaded = hits (FAILPOINT_SNAPSHOT_LOAD_AFTER), until = fixture_mono_ms () + FIXTURE_WAIT_MS;
+    fixture_start (&fixture, 2);
+    fixture_start (&fixture, 3);
+    for (; hits (FAILPOINT_STATE_INGEST_BEFORE) == begun; zmq_poll (NULL, 0, 5))
+        assert_true (fixture_mono_ms () < until);
+    (void) fixture_serves (&fixture, 3, &reply);
+    assert_int_equal (hits (FAILPOINT_STATE_INGEST_AFTER), ended);
+    set ("state.ingest.before", "off");
+    set ("log.write.before", "off");
+    for (; hits (FAILPOINT_SNAPSHOT_LOAD_AFTER) == loaded; zmq_poll (NULL, 0, 5))
+        assert_true (fixture_mono_ms () < until);
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown (
             test_failpoint_flush__a_round_handed_over_during_the_first_sweep_reaches_the_disk, forbid),
+        cmocka_unit_test_teardown (test_failpoint_flush__a_slow_node_answers_while_it_takes_a_snapshot_in, forbid),
         cmocka_unit_test_teardown (test_failpoint_flush__what_a_snapshot_replaced_goes_while_the_node_runs, forbid),
         cmocka_unit_test_teardown (test_failpoint_flush__a_snapshot_comes_in_beside_a_slow_write_back, forbid),
     };
