@@ -626,12 +626,30 @@ static void test_payers__an_invoice_warns_when_it_takes_a_firms_lines (void **st
     assert_true (reply.has_warning);
 }
 
+static void test_payers__a_night_that_comes_and_goes_leaves_the_shares (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (2);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (amount_minor, 12000)}));
+    for (int round = 0; round < 2; round++) {
+        change_to (stay, 3);
+        expect_bill (stay, 21000, 12000, 0);
+        change_to (stay, 2);
+        expect_bill (stay, 10000, 12000, 0);
+        assert_false (invoice (1).has_credited_by);
+    }
+    change_to (stay, 1);
+    expect_bill (stay, 5000, 6000, 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_payers__reinstating_takes_no_goodwill_from_another_payers_fee),
+        TEST (test_payers__a_night_that_comes_and_goes_leaves_the_shares),
         TEST (test_payers__an_invoice_warns_when_it_takes_a_firms_lines),
         TEST (test_payers__a_refunded_portion_is_that_of_the_named_payment),
         TEST (test_payers__a_struck_portion_is_an_unpaid_one),

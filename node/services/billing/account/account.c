@@ -33,7 +33,7 @@ struct account_line *account_add_line (struct account_state *account, const stru
     struct account_line *line = account_alloc (account, sizeof *line);
     maitre_assert (account->lines_count < (size_t) ACCOUNT_LINES_MAX);
     *line = *like;
-    line->carried_minor = line->written_off_minor = 0;
+    line->added_minor = line->carried_minor = line->written_off_minor = 0;
     line->paid_count = line->allowed_count = account->funds_count;
     line->paid = account_alloc (account, 2 * account->funds_count * sizeof *line->paid);
     line->allowed = line->paid + account->funds_count;
@@ -97,6 +97,7 @@ void account_merge (struct account_line *to, struct account_line *from)
 {
     to->shown.amount_minor += from->shown.amount_minor;
     (void) amount_move (&from->written_off_minor, &to->written_off_minor, UINT64_MAX);
+    (void) amount_move (&from->added_minor, &to->added_minor, MINOR_UNITS_MAX - to->added_minor);
     to->fee_minor = amount_min (to->fee_minor + from->fee_minor, MINOR_UNITS_MAX);
     to->shown.quantity += account_same_source (to, from) ? from->shown.quantity : 0;
     for (size_t f = 0; f < to->paid_count; f++) {

@@ -169,7 +169,9 @@ static void claim (
 {
     struct account_line *old = origin->line;
     uint64_t units = amount_min (most, piece->left), first_day = piece->first_day, last_day = piece->last_day;
-    if (has_trait (old, FOLIO_NIGHTLY) && is_part_of (old, piece)) {
+    if (has_trait (old, FOLIO_NIGHTLY) ? is_part_of (old, piece)
+                                       : account_is_shared (old) && (rank & (INVOICED | PRICE)) == (INVOICED | PRICE) &&
+                                             first_day <= old->shown.first_day && old->shown.last_day <= last_day) {
         first_day = old->shown.first_day;
         last_day = old->shown.last_day;
     } else if (has_trait (old, FOLIO_NIGHTLY) && has_trait (&piece->whole, FOLIO_NIGHTLY)) {
@@ -192,6 +194,9 @@ static void claim (
     if (line->id == 0)
         (void) amount_move (&old->id, &line->id, UINT64_MAX);
     origin->left -= units;
+    if (account_is_shared (line))
+        (void) amount_move (
+            &old->added_minor, &line->added_minor, amount_min (units, amount_less (old->added_minor, origin->lost)));
     origin->stayed_minor += amount;
     if ((rank & (DAYS | PRICE)) != (DAYS | PRICE))
         account_outdate (work->account, old->invoice);
@@ -373,18 +378,33 @@ static uint64_t payer_of_rest (const struct account_match *match, const struct p
     return piece->whole.payer;
 }
 
-/* The payers who share an item or a debt gain in proportion when it becomes cheaper. */
+static void take_rest (struct matching *work, struct piece *piece)
+{
+    const uint64_t added_minor = piece->has_line && account_is_shared (&piece->whole) ? piece->left : 0;
+    const size_t at = take (work, piece, &(struct account_line){.payer = payer_of_rest (work->match, piece)},
+        piece->left, piece->first_day, piece->last_day);
+    work->account->lines[at]->added_minor += added_minor;
+}
+
+/* When a shared item or debt becomes cheaper, what was added to it goes first. Then its payers gain in proportion. */
 static uint64_t lost_share (const struct matching *work, const struct account_line *old)
 {
-    uint64_t was = 0, now = 0;
+    uint64_t was = 0, now = 0, added = 0;
     if (!old->sold || !(account_is_shared (old) || has_trait (old, FOLIO_DEBT)))
         return 0;
     meter_charge (work->match->count + work->count);
-    for (size_t i = 0; i < work->match->count; i++)
-        was += account_same_source (work->match->origins[i].line, old) ? amount_of (work->match->origins[i].line) : 0;
+    for (size_t i = 0; i < work->match->count; i++) {
+        const struct account_line *other = work->match->origins[i].line;
+        if (other->sold && account_same_source (other, old)) {
+            was += amount_of (other);
+            added += other->added_minor;
+        }
+    }
     for (size_t i = 0; i < work->count; i++)
         now += account_same_source (&work->pieces[i].whole, old) ? work->pieces[i].left : 0;
-    return amount_share (amount_of (old), amount_less (was, now), was);
+    const uint64_t lost = amount_less (was, now);
+    return amount_share (old->added_minor, amount_min (lost, added), added) +
+           amount_share (amount_of (old) - old->added_minor, amount_less (lost, added), was - added);
 }
 
 /* Portions are taken off the payment that refunds them, or else off what is not invoiced, or not paid. */
@@ -445,8 +465,7 @@ void account_match (struct account_state *account, const struct folio *folio, st
                 divide_fee (&work, piece, base);
     for (struct piece *piece = work.pieces; piece < work.pieces + work.count; piece++)
         if (piece->left > 0 || !piece->has_line)
-            (void) take (&work, piece, &(struct account_line){.payer = payer_of_rest (match, piece)}, piece->left,
-                piece->first_day, piece->last_day);
+            take_rest (&work, piece);
     for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++)
         if (origin->heirs == NULL || origin->left > 0 || origin->stayed_minor != amount_of (origin->line) ||
             !work.same_currency)

@@ -96,6 +96,7 @@ bool account_split (struct account_state *account, size_t i, uint64_t units, uin
     rest->shown.amount_minor -= line->shown.amount_minor;
     rest->discount_minor = amount_share (line->discount_minor, all - amount_minor, all);
     line->discount_minor -= rest->discount_minor;
+    (void) amount_move (&line->added_minor, &rest->added_minor, amount_less (line->added_minor, amount_minor));
     if (units > 0)
         divide_units (line, rest, units);
     divide_money (line, rest);

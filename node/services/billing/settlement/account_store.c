@@ -246,6 +246,7 @@ static void store_row (const struct settlement *settlement)
         payments[row.payments_count] = settlement->payments[row.payments_count].payment;
     for (; row.lines_count < account->lines_count; row.lines_count++) {
         row.lines[row.lines_count] = *account->lines[row.lines_count];
+        row.lines[row.lines_count].has_added_minor = row.lines[row.lines_count].added_minor > 0;
         row.lines[row.lines_count].has_written_off_minor = row.lines[row.lines_count].written_off_minor > 0;
     }
     for (struct invoice_covered *covered = invoices; row.invoices_count < account->invoices_count; covered++) {
