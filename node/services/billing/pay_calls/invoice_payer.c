@@ -48,7 +48,7 @@ static bool crosses (struct account_state *account, size_t fund, uint64_t number
         if (line->invoice != number || line->payer == payer || line->paid[fund] == 0)
             continue;
         found = true;
-        if (keeps)
+        if (keeps && !PLANTED (LAW_21_DEPOSIT_GOES_TO_FIRM))
             (void) amount_move (&line->paid[fund], &account_credit_line (account, line)->paid[fund], UINT64_MAX);
     }
     return found;

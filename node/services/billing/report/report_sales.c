@@ -73,7 +73,8 @@ static void add_order (struct report *report, const struct order *order)
     const struct report_sales_request *request = report->call->request;
     struct folio folio;
     folio_open_in (report->call, (struct folio_booking){.order = order}, &order->provider, report->zone, &folio);
-    report->steps += settlement_add_goodwill (report->call, (struct folio_booking){.order = order}, &folio);
+    if (!PLANTED (LAW_23_REFUND_STAYS_IN_SALES))
+        report->steps += settlement_add_goodwill (report->call, (struct folio_booking){.order = order}, &folio);
     report->too_large = report->too_large || (folio.count > 0 && order->total_minor > MINOR_UNITS_MAX);
     for (size_t i = 0; i < folio.count && !report->too_large; i++) {
         const struct invoice_line *line = &folio.postings[i].line;

@@ -63,5 +63,5 @@ bool settlement_pool_open (struct service_call *call, const struct invoice_ref *
         due += booking->due_minor = unpaid > 0 && takes_money (settlement) ? unpaid : 0;
     }
     call->arena->used = start;
-    return credit > 0 && due > 0;
+    return credit > 0 && due > 0 && !PLANTED (LAW_22_CREDIT_STAYS_BEHIND);
 }
