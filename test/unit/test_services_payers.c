@@ -645,6 +645,94 @@ static void test_payers__a_night_that_comes_and_goes_leaves_the_shares (void **s
 
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
+/* Four guests at 10.00 each, of which the terms ask for that percentage in advance. */
+static struct id table_with_deposit (uint64_t percent)
+{
+    const struct id tables = world_id (w), table = world_id (w);
+    struct reserve_item item = {.offer = tables, .first = (today + 2) * 24, SET (people, 4)};
+    assert_int_equal (
+        CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = tables, .provider = hotel, .kind = OFFER_KIND_TABLE,
+            .name = BYTES_LITERAL ("Table"), .currency = bill (stay_of (1)).currency,
+            SET (bucket_kind, BUCKET_KIND_HOUR), .first_bucket = item.first, .last_bucket = item.first + 9,
+            .capacity = 1, SET (people, 4), .has_party_price = true,
+            .party_price = {.least_people = 2, .person_minor = 1000}, .has_terms = true,
+            .terms = {.has_deposit = true, .deposit = {.kind = TERMS_CHARGE_KIND_PERCENT, .value = percent}}),
+        STATUS_OK);
+    DO (RESERVE_CREATE, reserve_create, .reservation = table, .mode = RESERVE_MODE_BOOK, .items = &item,
+        .items_count = 1);
+    (void) PAY (table, SET (amount_minor, 40 * percent));
+    return table;
+}
+
+static void test_payers__a_price_with_a_part_deposit_is_not_deducted (void **state)
+{
+    (void) state;
+    const struct id menu = table_with_deposit (30), deposit = table_with_deposit (100), first = dinner (),
+                    second = dinner ();
+    assert_int_equal (
+        CALL (&desk, PAY_TRANSFER, pay_transfer, .about = menu, .target = first, SET (source, TRANSFER_SOURCE_DEPOSIT)),
+        STATUS_FAILED_PRECONDITION);
+    DO (INVOICE_CREATE, invoice_create, .about = menu, SET (buyer_name, BYTES_LITERAL ("Ann")),
+        LIST (also, struct id, first));
+    DO (INVOICE_CREATE, invoice_create, .about = deposit, SET (buyer_name, BYTES_LITERAL ("Ben")),
+        LIST (also, struct id, second));
+    assert_int_equal (invoice (1).total_minor, 6800);
+    assert_int_equal (invoice (2).total_minor, 2800);
+}
+
+static void test_payers__a_firms_moved_credit_comes_back_to_the_firm (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (3), next = stay_of (1);
+    struct pay_bill_reply reply;
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+    DO (INVOICE_PAY, invoice_pay, .provider = hotel, .number = 1, .tender = PAY_TENDER_TRANSFER);
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){stay}, &reply);
+    (void) capture (reply.payments->payment);
+    change_to (stay, 2);
+    charge (stay, "Minibar", 4000);
+    DO (PAY_TRANSFER, pay_transfer, .about = stay, .target = next);
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){next}, &reply);
+    DO (PAY_REVERSE, pay_cancel, .payment = reply.payments->payment);
+    expect_bill (stay, 4000, 0, 11000);
+}
+
+static void test_payers__a_dish_is_refunded_to_the_diner_who_paid_for_it (void **state)
+{
+    (void) state;
+    const struct id order = dinner (), soups = PAY (order, LIST (bill_lines, uint64_t, 1)),
+                    wines = PAY (order, LIST (bill_lines, uint64_t, 2));
+    DO (PAY_REFUND, pay_refund, .payment = wines, SET (line, 1));
+    assert_int_equal (step_of (soups).amount_minor, 700);
+    expect_bill (order, 0, 0, 700);
+}
+
+static void test_payers__a_refund_of_moved_money_at_the_processor_is_no_goodwill (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (1), second = stay_of (1), payment = by_card (first);
+    struct pay_get_reply got;
+    DO (PAY_TRANSFER, pay_transfer, .about = first, .target = second, SET (payment, payment));
+    ask (METHOD_NUMBER_PAY_GET, &(struct pay_get_request){payment}, &got);
+    assert_int_equal (CALL (&admin, PAY_RECONCILE, pay_reconcile, payment, got.payment.version, REVERSAL_KIND_REFUND,
+                          BYTES_LITERAL ("re_1"), 11000),
+        STATUS_OK);
+    expect_bill (first, 22000, 0, 0);
+    expect_bill (second, 0, 0, 0);
+}
+
+static void test_payers__a_payment_for_the_guests_lines_is_the_guests (void **state)
+{
+    (void) state;
+    const struct id stay = stay_of (1);
+    struct pay_get_reply got;
+    charge (stay, "Minibar", 2000);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), LIST (lines, uint64_t, 1));
+    ask (METHOD_NUMBER_PAY_GET,
+        &(struct pay_get_request){PAY (stay, LIST (bill_lines, uint64_t, 2), SET (amount_minor, 2000))}, &got);
+    assert_true (got.payment.guest_only);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -684,6 +772,11 @@ int main (void)
         TEST (test_payers__a_real_refund_outlasts_a_correction_and_a_reversal),
         TEST (test_payers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid),
         TEST (test_payers__a_voided_charge_goes_back_in_one_refund),
+        TEST (test_payers__a_price_with_a_part_deposit_is_not_deducted),
+        TEST (test_payers__a_firms_moved_credit_comes_back_to_the_firm),
+        TEST (test_payers__a_dish_is_refunded_to_the_diner_who_paid_for_it),
+        TEST (test_payers__a_refund_of_moved_money_at_the_processor_is_no_goodwill),
+        TEST (test_payers__a_payment_for_the_guests_lines_is_the_guests),
         TEST (test_payers__a_refunded_meal_leaves_the_sales),
         TEST (test_payers__a_waiver_gives_the_discount_back_to_the_cancellation_charges),
     };

@@ -62,6 +62,9 @@ static uint64_t pay_with_new_money (struct account_state *account, size_t f, uin
         return 0;
     uint64_t paid = pay (account, f, (struct account_scope){.by_payer = true, .by_invoice = true, .with = FOLIO_TIP},
         amount_min (amount, fund->tip_minor));
+    if (fund->is_captured) /* money that comes back is what the debt stands for */
+        paid += pay (account, f, (struct account_scope){.by_payer = true, .payer = fund->payer, .with = FOLIO_DEBT},
+            amount - paid);
     if (fund->invoice != 0)
         paid += pay_all (account, f, ACCOUNT_ON_INVOICE (fund->invoice), amount - paid);
     for (size_t i = 0; i < fund->lines_count; i++)
@@ -271,8 +274,11 @@ static void exchange (struct account_state *account, struct account_line *credit
     }
 }
 
+/* A payment that has named its dishes neither gives its refund away nor takes another's. */
 static void redirect_refund (struct account_state *account, size_t fund)
 {
+    if (account->funds[fund].lines_count + account->funds[account->refunding_fund].lines_count > 0)
+        return;
     for (size_t i = account->lines_count; i-- > 0 && !account->lines[i]->sold;)
         if (account->lines[i]->shown.kind == INVOICE_LINE_KIND_ITEM)
             exchange (account, account->lines[i], fund, account->refunding_fund);

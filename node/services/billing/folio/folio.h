@@ -114,6 +114,9 @@ uint64_t folio_saved_by_no_show (struct service_call *call, const struct reserva
 
 /* By how much the provider's price falls once it deducts its tables' deposit from a meal. */
 uint64_t folio_deductible (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+/* Whether the tables' terms ask for that amount in advance, so that it is surely a deposit. */
+bool folio_asks_for_deposit (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider);
 uint64_t folio_used_deposit (const struct reservation *reservation, const struct id *provider);
 /* Deducts at most that amount, or takes a negative one back. It changes only the loaded record. */
 void folio_use_deposit (

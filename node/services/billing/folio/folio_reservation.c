@@ -160,20 +160,47 @@ static uint64_t deposit_in (const struct reserve_line *line)
         line->party_minor * line->quantity, amount_less ((uint64_t) line->amount_minor, line->discount_minor));
 }
 
+struct table_deposits {
+    uint64_t price_minor, asked_minor; /* the party prices, and the part of them that the terms ask for in advance */
+};
+
+static struct table_deposits table_deposits (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    const size_t mark = call->arena->used;
+    struct table_deposits sums = {0};
+    const struct stay_list *list = NULL;
+    for (const struct reserve_line *line = reservation->lines; line < reservation->lines + reservation->lines_count;
+         line++) {
+        if (line->party_minor == 0 || is_absent (reservation, line) ||
+            !reserve_has_item (reserve_items_at (call, reservation, provider), line->item))
+            continue;
+        list = list != NULL ? list : stay_list_open (call, reservation);
+        sums.price_minor += deposit_in (line);
+        for (const struct stay *stay = list->stays; stay < list->stays + list->count; stay++)
+            sums.asked_minor +=
+                reserve_has_item (stay->items, line->item) ? amount_min (stay_deposit (stay), deposit_in (line)) : 0;
+    }
+    call->arena->used = mark;
+    return sums;
+}
+
 uint64_t folio_deductible (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    uint64_t sum = 0;
-    if (call->rules < RULES_6 || reservation->state != RESERVE_STATE_CONFIRMED ||
-
+    if (call->rules < RULES_6 || reservation->state != RESERVE_STATE_CONFIRMED || reservation->lines_count == 0 ||
         reservation->deposits_used_count == RESERVATION_DEPOSITS_USED_COUNT_MAX)
         return 0;
-    for (size_t i = 0; i < reservation->lines_count; i++) {
-        const struct reserve_line *line = &reservation->lines[i];
-        if (line->party_minor > 0 && !is_absent (reservation, line) &&
-            reserve_has_item (reserve_items_at (call, reservation, provider), line->item))
-            sum += deposit_in (line);
-    }
-    return amount_less (amount_min (sum, MINOR_UNITS_MAX), folio_used_deposit (reservation, provider));
+    const struct table_deposits sums = table_deposits (call, reservation, provider);
+    if (sums.asked_minor > 0 && sums.asked_minor < sums.price_minor)
+        return 0; /* it is a price, such as that of a set menu */
+    return amount_less (amount_min (sums.price_minor, MINOR_UNITS_MAX), folio_used_deposit (reservation, provider));
+}
+
+bool folio_asks_for_deposit (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return folio_deductible (call, reservation, provider) > 0 &&
+           table_deposits (call, reservation, provider).asked_minor > 0;
 }
 
 void folio_use_deposit (

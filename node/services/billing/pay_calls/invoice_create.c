@@ -228,8 +228,7 @@ static bool uses_deposit (const struct settlement *settlement)
     const struct invoice_create_request *request = call->request;
     const struct reservation *booked = settlement->booking.reservation;
     const struct id *provider = &settlement->account.bill.provider;
-    if (booked == NULL || settlement->account.invoices_count > 0 || folio_deductible (call, booked, provider) == 0 ||
-        stay_deposits (call, booked, provider) == 0)
+    if (booked == NULL || settlement->account.invoices_count > 0 || !folio_asks_for_deposit (call, booked, provider))
         return false;
     for (size_t i = 0; i <= request->also_count; i++) {
         const struct key key = key_entity (TABLE_ORDER, i == 0 ? &request->about : &request->also[i - 1]);

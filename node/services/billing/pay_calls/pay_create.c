@@ -219,8 +219,9 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     payment->taken_minor =
         payment->has_taken_minor ? payment->amount_minor - (gives_change ? amount_less (amount_minor, due) : 0) : 0;
     if (call->rules >= RULES_5) {
-        payment->has_guest_only = payment->guest_only = !payment->has_invoice && payment->payer_id == ACCOUNT_GUEST &&
-                                                        (guest_only || separate == 0 || amount_minor + separate <= due);
+        payment->has_guest_only = payment->guest_only =
+            !payment->has_invoice && payment->payer_id == ACCOUNT_GUEST &&
+            (guest_only || request->has_bill_lines || separate == 0 || amount_minor + separate <= due);
         payment->has_advance = payment->advance =
             request->advance || (request->way == PAY_WAY_DESK && due == 0 && amount_minor > 0);
     }

@@ -307,8 +307,13 @@ void pay_move_back (struct service_call *call, const struct payment *payment)
 
 void pay_move_recall (struct service_call *call, struct payment *payment, uint64_t amount_minor)
 {
-    const struct booking_debt debt = {
-        .provider = payment->provider, .payment = payment->payment, .payer = payment->payer_id};
+    const size_t mark = call->arena->used;
+    const struct settlement *settlement = pay_settlement (call, payment);
+    const struct booking_debt debt = {.provider = payment->provider,
+        .payment = payment->payment,
+        .payer = settlement != NULL ? settlement->account.funds[settlement_fund (settlement, &payment->payment)].payer
+                                    : ACCOUNT_GUEST};
+    call->arena->used = mark;
     amount_minor = amount_min (amount_minor, payment->moved_minor);
     call->holds_credit = true;
     if (pay_debt_fits (call, pay_about_load (call, &payment->about), payment, amount_minor)) {

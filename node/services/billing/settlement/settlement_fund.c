@@ -44,13 +44,14 @@ uint64_t settlement_invoice_payer (const struct settlement *settlement, const st
     return invoice->payer_id;
 }
 
-/* Its invoice may have been reversed before it is captured. */
+/* Its invoice may have been reversed before it is captured, or before money that has left it comes back. */
 static uint64_t payer_of (const struct settlement *settlement, const struct payment *payment)
 {
     size_t mark = settlement->call->arena->used;
     struct invoice invoice;
     uint64_t payer = payment->payer_id;
-    if (!payment->has_payer_id && payment->has_invoice && payment->state == PAY_STATE_AUTHORIZED &&
+    if (!payment->has_payer_id && payment->has_invoice &&
+        (payment->state == PAY_STATE_AUTHORIZED || payment->has_moved_minor || payment->has_reversals) &&
         invoice_load_part (settlement->call, &settlement->account.bill, payment->invoice, &invoice))
         payer = settlement_invoice_payer (settlement, &invoice);
     settlement->call->arena->used = mark;

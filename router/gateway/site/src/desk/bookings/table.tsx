@@ -35,7 +35,8 @@ function Balance({ booking: { due_minor, total_minor, currency, state, replaces 
       </span>
     ) : null;
   if (due_minor) return <span class={state === "held" ? undefined : "desk-due"}>{money(due_minor, currency)}</span>;
-  return due_minor === 0 && total_minor > 0 && state === "confirmed" ? <span class="muted">{t("Paid")}</span> : null;
+  const isSettled = due_minor === 0 && total_minor > 0 && state === "confirmed"; // paid, or written off
+  return isSettled ? <span class="muted">{t("Nothing due")}</span> : null;
 }
 
 export function followArrowKeys(event: KeyboardEvent) {

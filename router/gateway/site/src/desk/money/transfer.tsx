@@ -44,7 +44,7 @@ export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments
   for (const payment of payments.filter(one => !one.on_bill && one.captured_minor > one.refunded_minor))
     choices.push({
       text: t("Move the payment of {amount} ({method})", {
-        amount: shown(payment.captured_minor - payment.refunded_minor),
+        amount: shown(Math.max(payment.captured_minor - payment.refunded_minor - (payment.tip_minor ?? 0), 0)),
         method: methodName(payment),
       }),
       request: { source: "payment", payment: payment.id },
