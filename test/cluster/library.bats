@@ -193,6 +193,13 @@ END
   matches '*provider changed*' "$(./changes "$(tail -n 1 all)")"
 }
 
+@test "the manual's program starts a conversation, and writes in it again" {
+  user_token hana >/dev/null
+  shown library.md Messages hello
+  same Hello "$(./hello hana Hello)"
+  same $'Hello\nAgain' "$(./hello hana Again)"
+}
+
 @test "the manual quotes the examples exactly, and they use neither older calls nor the sample town's names" {
   local nth name manual=("$ROOT"/client/manual/developers/{c,library}.md) example=$ROOT/client/examples/restaurant.c
   for nth in 1 2; do
