@@ -1,4 +1,4 @@
-# Frozen code: no warnings and no link-time optimisation. It runs only during an upgrade, so it is optimised little.
+# Frozen code: no warnings and no link-time optimisation. It runs only until a shard has version 4, so it is optimised little.
 file(GLOB schemas ${CMAKE_CURRENT_SOURCE_DIR}/schemas/*.cddl)
 maitred_generate(node/legacy/schemas OPTIONS --frozen legacy_ node/legacy/schemas SCHEMAS ${schemas})
 file(GLOB tables ${CMAKE_CURRENT_BINARY_DIR}/schemas/*.c)
