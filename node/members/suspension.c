@@ -7,10 +7,12 @@
 void suspension_watch (struct membership *membership)
 {
     struct core *core = membership->core;
-    uint64_t suspended_ms = clock_suspended_ms ();
+    uint64_t suspended_ms = clock_suspended_ms (), awake_ms = membership->watched_ms;
+    membership->watched_ms = core->now_ms;
     if (suspended_ms < membership->suspended_ms + SLEEP_MS_MIN)
         return;
-    struct shard_event event = {.type = SHARD_EVENT_SLEPT, .slept_ms = suspended_ms - membership->suspended_ms};
+    struct shard_event event = {
+        .type = SHARD_EVENT_SLEPT, .slept_ms = suspended_ms - membership->suspended_ms, .awake_ms = awake_ms};
     event_log (EVENT_LOG_WARN, "the machine was suspended", event_log_u64 ("for_ms", event.slept_ms));
     membership->suspended_ms = suspended_ms;
     membership->woke_ms = core->now_ms;

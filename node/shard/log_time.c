@@ -6,6 +6,7 @@
 /* Credit carries the fractions of frequent stamps; unused time is not hoarded, so a jump of the median meets 10 % of what
  * passes from then on. */
 #define SLEW_CREDIT_MS_MAX 1000
+#define STEP_MS_MIN 500 /* less is a delay of the network, or slewing */
 
 _Static_assert(LOG_TIME_PATIENCE_MS < LOG_TIME_OFF_MS, "a cold leader waits for less than what counts as off");
 
@@ -44,6 +45,15 @@ static struct reading read_at (const struct log_time *self, uint64_t mono_ms, ui
     return reading;
 }
 
+static void note_step (struct log_time *self, uint64_t time_ms, uint64_t mono_ms)
+{
+    const uint64_t expected_ms = read_at (self, mono_ms, 0).time_ms;
+    if (time_ms < expected_ms + STEP_MS_MIN)
+        return;
+    self->step_ms = time_ms - expected_ms;
+    self->step_mono_ms = mono_ms;
+}
+
 void log_time_init (struct log_time *self, uint64_t recovered_ms, uint64_t mono_ms)
 {
     *self = (struct log_time){.last_ms = recovered_ms, .anchor_mono_ms = mono_ms, .cold = true};
@@ -55,6 +65,7 @@ void log_time_applied (struct log_time *self, uint64_t time_ms, uint64_t mono_ms
         self->last_ms) /* a leader's own stamp, or a new leader's no-op, which says nothing about the clock */
         return;
     uint64_t elapsed_ms = mono_ms > self->anchor_mono_ms ? mono_ms - self->anchor_mono_ms : 0;
+    note_step (self, time_ms, mono_ms);
     /* An old stamp only tells the least that the time can be. */
     self->last_ms = live || time_ms > self->last_ms + elapsed_ms ? time_ms : self->last_ms + elapsed_ms;
     self->anchor_mono_ms = mono_ms;
@@ -76,6 +87,7 @@ uint64_t log_time_stamp (struct log_time *self, uint64_t mono_ms, uint64_t wall_
     uint64_t used_ms = reading.slewed_ms * 10;
     credit_ms = credit_ms > used_ms ? credit_ms - used_ms : 0;
     self->slew_credit_ms = credit_ms < SLEW_CREDIT_MS_MAX ? credit_ms : SLEW_CREDIT_MS_MAX;
+    note_step (self, reading.time_ms - (self->cold ? 0 : reading.slewed_ms), mono_ms);
     self->last_ms = reading.time_ms;
     self->anchor_mono_ms = mono_ms;
     if (wall_median_ms != 0)
@@ -101,6 +113,12 @@ void log_time_wait (struct log_time *self, uint64_t mono_ms, uint64_t wall_media
     maitre_assert (self->waiting_since_ms <= mono_ms || mono_ms == 0);
     if (self->last_ms != 0 && mono_ms >= self->waiting_since_ms + LOG_TIME_PATIENCE_MS)
         self->cold = false;
+}
+
+uint64_t log_time_missed (const struct log_time *self, uint64_t slept_ms, uint64_t awake_mono_ms)
+{
+    const uint64_t stepped_ms = self->step_mono_ms >= awake_mono_ms ? self->step_ms : 0;
+    return slept_ms > stepped_ms ? slept_ms - stepped_ms : 0;
 }
 
 void log_time_slept (struct log_time *self, uint64_t slept_ms)

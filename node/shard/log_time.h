@@ -28,10 +28,11 @@
 #define LOG_TIME_PAUSE_MS_MAX (7 * 86400000ull) /* beyond it the clocks are taken to be wrong */
 
 struct log_time {
-    uint64_t last_ms;          /* newest stamp made or applied */
-    uint64_t anchor_mono_ms;   /* when that was, on this node's monotonic clock */
-    uint64_t slew_credit_ms;   /* monotonic time since the anchor moved that has not been used for slewing */
-    uint64_t waiting_since_ms; /* a cold leader without a median, 0: not */
+    uint64_t last_ms;               /* newest stamp made or applied */
+    uint64_t anchor_mono_ms;        /* when that was, on this node's monotonic clock */
+    uint64_t slew_credit_ms;        /* monotonic time since the anchor moved that has not been used for slewing */
+    uint64_t waiting_since_ms;      /* a cold leader without a median, 0: not */
+    uint64_t step_ms, step_mono_ms; /* the last step forward, and when it was */
     bool cold;
 };
 
@@ -53,6 +54,10 @@ bool log_time_ready (const struct log_time *self, uint64_t wall_median_ms);
 /* Once a turn. A cold leader that nobody tells the time ends its cold start without a step: holds live a little longer then,
  * and none dies early. A shard that has no time at all yet waits on. */
 void log_time_wait (struct log_time *self, uint64_t mono_ms, uint64_t wall_median_ms, bool leads);
+
+/* The part of a suspension that log time lacks. One in the middle of a loop iteration is noticed only in the next, and by then
+ * log time may have stepped to the other clocks. awake_mono_ms is when the last iteration began. */
+uint64_t log_time_missed (const struct log_time *self, uint64_t slept_ms, uint64_t awake_mono_ms);
 
 /* The machine was suspended for that long: its monotonic clock stood still. */
 void log_time_slept (struct log_time *self, uint64_t slept_ms);

@@ -206,7 +206,10 @@ struct shard_event {
         enum shard_trust trust;
         uint32_t transfer_node;
         uint64_t compact_index;
-        uint64_t slept_ms;
+        struct {
+            uint64_t slept_ms;
+            uint64_t awake_ms; /* when the loop iteration before it began */
+        };
         uint64_t life;
         struct {
             uint64_t token;

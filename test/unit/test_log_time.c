@@ -202,10 +202,23 @@ static void test_log_time__x4_neither_all_clocks_nor_a_caller_alone_make_it_step
     assert_int_equal (log_time_stamp (&time, 1000, WALL_MS + wrong_ms[1]), WALL_MS);
 }
 
+static void test_log_time__counts_a_suspension_once_if_it_has_stepped_before_noticing (void **state)
+{
+    (void) state;
+    const uint64_t slept_ms = DAY_MS / 2, wall_ms = WALL_MS + 100 + slept_ms;
+    struct log_time leader = warm (), follower = warm ();
+    assert_true (log_time_called (&leader, wall_ms, 600000, 1100, wall_ms));
+    log_time_applied (&follower, log_time_stamp (&leader, 1100, wall_ms), 1100, true);
+    assert_int_equal (log_time_missed (&leader, slept_ms, 1100), 0);
+    assert_int_equal (log_time_missed (&follower, slept_ms, 1100), 0);
+    assert_int_equal (log_time_missed (&leader, slept_ms, 1101), slept_ms);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_log_time__counts_a_suspension),
+        cmocka_unit_test (test_log_time__counts_a_suspension_once_if_it_has_stepped_before_noticing),
         cmocka_unit_test (test_log_time__a_caller_who_bears_the_median_out_ends_a_pause),
         cmocka_unit_test (test_log_time__x4_neither_all_clocks_nor_a_caller_alone_make_it_step),
         cmocka_unit_test (test_log_time__runs_with_the_monotonic_clock),

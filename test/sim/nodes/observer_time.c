@@ -22,10 +22,12 @@ void observer_step_slept (struct observed_replica *replica, const struct shard_e
 {
     const struct log_time *log_time = &replica->core->log_time;
     uint64_t before_ms = log_time_now (log_time, event->now_ms, 0);
+    const bool has_stepped = log_time->step_ms > 0 && log_time->step_mono_ms >= event->awake_ms;
     shard_step (replica->core, event);
-    replica->slept_ms += event->slept_ms;
+    const uint64_t after_ms = log_time_now (log_time, event->now_ms, 0);
+    replica->slept_ms += has_stepped ? after_ms - before_ms : event->slept_ms;
     if (log_time->last_ms != 0 && !replica->core->fatal &&
-        log_time_now (log_time, event->now_ms, 0) < before_ms + event->slept_ms)
+        after_ms + (has_stepped ? log_time->step_ms : 0) < before_ms + event->slept_ms)
         sim_fail ("shard %u: a suspension is missing from the log time of node %u (X5)", replica->shard,
             replica->node->number);
 }
