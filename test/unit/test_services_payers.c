@@ -733,6 +733,56 @@ static void test_payers__a_payment_for_the_guests_lines_is_the_guests (void **st
     assert_true (got.payment.guest_only);
 }
 
+static void test_payers__an_invoice_is_paid_without_its_bad_debt (void **state)
+{
+    (void) state;
+    for (uint64_t number = 1; number <= 2; number++) {
+        const struct id first = stay_of (1), second = stay_of (2);
+        struct invoice_pay_reply reply;
+        DO (INVOICE_CREATE, invoice_create, .about = first, FIRM ("Acme"), LIST (also, struct id, second));
+        DO (PAY_WRITE_OFF, pay_write_off, .about = first, SET (amount_minor, 5000));
+        DO (INVOICE_PAY, invoice_pay, hotel, number, PAY_TENDER_TRANSFER, .has_amount_minor = number == 2,
+            .amount_minor = number == 2 ? 28000 : 0);
+        world_reply (w, &invoice_pay_reply_type, &reply);
+        const struct id payments[] = {reply.payments[0], reply.payments[1]};
+        assert_int_equal (reply.amount_minor, 28000);
+        (void) capture (payments[0]);
+        (void) capture (payments[1]);
+        assert_int_equal (bill (first).written_off_minor, 5000);
+        expect_bill (second, 0, 0, 0);
+    }
+}
+
+static void test_payers__the_fee_for_the_first_night_is_its_payers (void **state)
+{
+    (void) state;
+    patch_offer ((struct patch_offer_request){.offer = twin,
+        .has_terms = true,
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_NIGHTS, .value = 1}),
+            .has_no_show = true, .no_show = {.kind = TERMS_CHARGE_KIND_NIGHTS, .value = 2}}});
+    const struct id cancelled = stay_of (3), absent = book (&alice, &twin, today, 3);
+    DO (INVOICE_CREATE, invoice_create, .about = cancelled, FIRM ("Acme"));
+    change_to (cancelled, 4);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = cancelled);
+    expect_bill (cancelled, 0, 11000, 0);
+    DO (INVOICE_CREATE, invoice_create, .about = absent, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (quantity, 1)}));
+    DO (RESERVE_NO_SHOW, reserve_attend, .reservation = absent);
+    expect_bill (absent, 11000, 11000, 0);
+}
+
+static void test_payers__payers_share_a_waiver (void **state)
+{
+    (void) state;
+    charge_half_for_cancelling (twin);
+    const struct id stay = stay_of (3);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {1, SET (amount_minor, 22000)}));
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay, SET (amount_minor, 6000));
+    expect_bill (stay, 3500, 7000, 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -772,6 +822,9 @@ int main (void)
         TEST (test_payers__a_real_refund_outlasts_a_correction_and_a_reversal),
         TEST (test_payers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid),
         TEST (test_payers__a_voided_charge_goes_back_in_one_refund),
+        TEST (test_payers__an_invoice_is_paid_without_its_bad_debt),
+        TEST (test_payers__the_fee_for_the_first_night_is_its_payers),
+        TEST (test_payers__payers_share_a_waiver),
         TEST (test_payers__a_price_with_a_part_deposit_is_not_deducted),
         TEST (test_payers__a_firms_moved_credit_comes_back_to_the_firm),
         TEST (test_payers__a_dish_is_refunded_to_the_diner_who_paid_for_it),

@@ -50,6 +50,13 @@ struct account_invoice {
     bool is_outdated;       /* it lists something that is not sold any more */
 };
 
+/* The nights of an item on which its cancellation charge falls, before a change. */
+struct account_charge {
+    uint64_t item;
+    struct stay_charge charge;
+    uint64_t first, end; /* the item's hours or slots; both 0 if it is sold by the night or day */
+};
+
 struct account_state {
     struct arena *arena;
     struct bill bill;            /* of the folio that it has followed last */
@@ -60,6 +67,8 @@ struct account_state {
     uint64_t last_id;
     struct payer_name names[FOLIO_ACCOUNT_NAMES_COUNT_MAX];
     size_t names_count;
+    struct account_charge *charges; /* only while an account of several payers follows a change */
+    size_t charges_count;
     bool keeps_waivers;    /* only for receipts: their balance has to store the allowances */
     bool joins_refunds;    /* a charge has just been voided */
     size_t refunding_fund; /* if not 0, it refunds the dishes that are taken off, whichever payments paid them */

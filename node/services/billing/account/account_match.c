@@ -257,11 +257,34 @@ static uint64_t fee_rate_of (const struct account_match *match, const struct acc
     return ACCOUNT_UNKNOWN;
 }
 
-/* A fee that has fallen is taken off the payers whose nights have come back. */
+/* A fee that falls while nothing else changes has been waived, and its payers gain in proportion. */
+static void share_waiver (const struct matching *work, uint64_t *dropped)
+{
+    const struct account_match *match = work->match;
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++)
+        if (!is_fee (origin->line) &&
+            (origin->heirs != NULL ? !origin->line->sold || origin->left > 0 : origin->line->sold))
+            return;
+    meter_charge (match->count * (match->count + work->count));
+    for (size_t i = 0; i < match->count; i++) {
+        const struct account_line *fee = match->origins[i].line;
+        uint64_t was = 0, now = 0;
+        for (size_t k = 0; k < match->count && is_fee (fee); k++) {
+            const struct account_line *other = match->origins[k].line;
+            was += is_fee (other) && other->shown.tax_rate == fee->shown.tax_rate ? amount_of (other) : 0;
+        }
+        for (const struct piece *piece = work->pieces; piece < work->pieces + work->count && was > 0; piece++)
+            now += is_fee (&piece->whole) && piece->whole.shown.tax_rate == fee->shown.tax_rate ? piece->left : 0;
+        dropped[i] = amount_share (amount_of (fee), amount_less (was, now), was);
+    }
+}
+
+/* Otherwise it is taken off the payers whose nights have come back. */
 static void claim_fees (struct matching *work)
 {
     const struct account_match *match = work->match;
     uint64_t *dropped = account_alloc (work->account, match->count * sizeof *dropped);
+    share_waiver (work, dropped);
     for (const struct account_origin *back = match->origins; back < match->origins + match->count; back++) {
         const struct account_line *night = back->line;
         uint64_t left = amount_share (night->fee_minor, units_of (night) - back->left, units_of (night));
@@ -279,9 +302,43 @@ static void claim_fees (struct matching *work)
 }
 
 /* What a fee is most likely for, in this order. */
-enum fee_base { ROOMS_AT_ITS_RATE, ALL_ROOMS, EXTRAS_AT_ITS_RATE, FEE_BASES };
+enum fee_base { CHARGED_NIGHTS, ROOMS_AT_ITS_RATE, ALL_ROOMS, EXTRAS_AT_ITS_RATE, FEE_BASES };
 
-/* The price of what the line has given up, less the fees that it has got for that. */
+#define WHOLE_NIGHT UINT64_C (1000000)
+
+static bool is_inherited (const struct account_origin *origin, uint64_t day)
+{
+    for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next)
+        if (heir->line->shown.first_day <= day && day <= heir->line->shown.last_day)
+            return true;
+    return false;
+}
+
+/* The share of the price that the terms charge for the nights which the line gives up. If it only has fewer rooms, these
+ * are all its nights. */
+static uint64_t charged_share (const struct account_state *account, const struct account_origin *origin)
+{
+    uint64_t shares[2] = {0}, nights[2] = {0}; /* of those that are given up, and of the others */
+    for (const struct account_charge *on = account->charges;
+         on != NULL && on < account->charges + account->charges_count; on++) {
+        const struct invoice_line *line = &origin->line->shown;
+        const uint64_t first = on->end > 0 ? on->first : line->first_day,
+                       end = on->end > 0 ? on->end : line->last_day + 1;
+        for (uint64_t night = first; night < end && on->item == origin->line->source.item; night++) {
+            const bool stays = on->end == 0 && is_inherited (origin, night);
+            meter_charge (1);
+            nights[stays]++;
+            shares[stays] += night < on->charge.full_end ? WHOLE_NIGHT
+                             : night < on->charge.partial_end
+                                 ? amount_share (WHOLE_NIGHT, on->charge.part, on->charge.whole)
+                                 : 0;
+        }
+    }
+    const bool stays = nights[0] == 0;
+    return nights[stays] > 0 ? (shares[stays] + nights[stays] - 1) / nights[stays] : 0;
+}
+
+/* The price of what the line has given up, or the charge for it, less the fees that it has got for that. */
 static uint64_t released (const struct account_origin *origin, const struct piece *fee, enum fee_base base)
 {
     const struct account_line *old = origin->line;
@@ -292,7 +349,9 @@ static uint64_t released (const struct account_origin *origin, const struct piec
                             (same_rate || base == ALL_ROOMS || origin->fee_rate == fee->whole.shown.tax_rate ||
                                 origin->fee_rate == ACCOUNT_UNKNOWN);
     uint64_t lost = counts ? amount_less (amount_of (old), origin->stayed_minor) : 0;
-    return amount_less (amount_share (account_price (old), lost, amount_of (old)), origin->fee_minor);
+    lost = amount_share (account_price (old), lost, amount_of (old));
+    return amount_less (
+        base == CHARGED_NIGHTS ? amount_share (lost, origin->charged, WHOLE_NIGHT) : lost, origin->fee_minor);
 }
 
 static void divide_fee (struct matching *work, struct piece *fee, enum fee_base base)
@@ -459,7 +518,9 @@ void account_match (struct account_state *account, const struct folio *folio, st
         if (!match->origins[i].line->sold)
             claim_all (&work, &match->origins[i], SOURCE | DAYS, 0);
     claim_fees (&work);
-    for (enum fee_base base = ROOMS_AT_ITS_RATE; base < FEE_BASES; base++)
+    for (size_t i = 0; i < match->count; i++)
+        match->origins[i].charged = charged_share (account, &match->origins[i]);
+    for (enum fee_base base = CHARGED_NIGHTS; base < FEE_BASES; base++)
         for (struct piece *piece = work.pieces; piece < work.pieces + work.count; piece++)
             if (is_fee (&piece->whole) && piece->left > 0)
                 divide_fee (&work, piece, base);

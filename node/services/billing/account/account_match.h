@@ -20,6 +20,7 @@ struct account_origin {
     uint64_t lost;         /* its part of the units that an item of several payers has lost */
     uint64_t stayed_minor; /* what its heirs on the same days cost */
     uint64_t fee_minor;    /* its share of the new fees */
+    uint64_t charged;      /* the millionths of their price that the terms charge for the nights that it gives up */
     uint64_t fee_rate;     /* the VAT rate of a fee that replaces it, or ACCOUNT_UNKNOWN */
 };
 

@@ -54,8 +54,9 @@ static uint64_t total_for (const struct invoice *invoice, const struct id *about
     return (uint64_t) part.total_minor;
 }
 
-/* With what was written off. A reversed invoice has no lines any more, so it counts all of its buyer's. */
-static uint64_t buyers_due (struct service_call *call, const struct invoice *invoice, const struct id *about)
+/* With what was written off, which is *bad_minor. A reversed invoice has no lines any more, so it counts all of its buyer's. */
+static uint64_t buyers_due (
+    struct service_call *call, const struct invoice *invoice, const struct id *about, uint64_t *bad_minor)
 {
     const struct settlement *settlement = settlement_load (call, about, 0, &invoice->provider);
     if (settlement == NULL)
@@ -63,15 +64,17 @@ static uint64_t buyers_due (struct service_call *call, const struct invoice *inv
     const struct account_scope lines = invoice->has_credited_by
                                            ? ACCOUNT_OF_PAYER (settlement_invoice_payer (settlement, invoice))
                                            : ACCOUNT_ON_INVOICE (invoice->number);
-    return account_sum (&settlement->account, lines, account_written_off) +
-           (invoice->has_credited_by ? account_sum (&settlement->account, lines, account_due)
-                                     : settlement_unpaid (call, invoice, about));
+    *bad_minor = account_sum (&settlement->account, lines, account_written_off);
+    return *bad_minor + (invoice->has_credited_by ? account_sum (&settlement->account, lines, account_due)
+                                                  : settlement_unpaid (call, invoice, about));
 }
 
-/* A payment that has just been entered is not counted yet, but must not be entered twice. */
-static uint64_t left_to_enter (struct service_call *call, const struct invoice *invoice, const struct id *about)
+/* A payment that has just been entered is not counted yet, but must not be entered twice. Returns what is unpaid, and sets what is
+ * written off. */
+static uint64_t left_to_enter (
+    struct service_call *call, const struct invoice *invoice, const struct id *about, uint64_t *bad_minor)
 {
-    uint64_t left = buyers_due (call, invoice, about);
+    uint64_t left = buyers_due (call, invoice, about, bad_minor);
     struct key order = key_entity (TABLE_ORDER, about);
     struct payment *payments;
     for (size_t i = payments_of (
@@ -80,7 +83,8 @@ static uint64_t left_to_enter (struct service_call *call, const struct invoice *
         if (payments[i].state == PAY_STATE_CREATED && payments[i].invoice == invoice->number &&
             id_equal (&payments[i].provider, &invoice->provider))
             left = amount_less (left, payments[i].amount_minor);
-    return left;
+    *bad_minor = amount_min (*bad_minor, left);
+    return left - *bad_minor;
 }
 
 static struct id enter_payment (struct service_call *draft, const struct id *about, uint64_t amount_minor)
@@ -106,14 +110,18 @@ static void pay_bookings (struct service_call *draft, const struct invoice *invo
     struct id payments[INVOICE_BOOKINGS_COUNT_MAX];
     struct invoice_pay_reply reply = {.payments = payments, .currency = invoice->currency};
     uint64_t most_minor = request->has_amount_minor ? request->amount_minor : MINOR_UNITS_MAX;
-    uint64_t left[INVOICE_BOOKINGS_COUNT_MAX] = {0}, surplus_minor = request->advance ? request->amount_minor : 0;
+    uint64_t left[INVOICE_BOOKINGS_COUNT_MAX] = {0}, bad[INVOICE_BOOKINGS_COUNT_MAX] = {0},
+             surplus_minor = request->amount_minor;
     size_t last = 0; /* the booking that gets what exceeds the whole invoice */
     for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
          i++, draft->arena->used = mark) {
-        left[i] = draft_has_room (draft) ? left_to_enter (draft, invoice, invoice_about (invoice, i)) : 0;
+        left[i] = draft_has_room (draft) ? left_to_enter (draft, invoice, invoice_about (invoice, i), &bad[i]) : 0;
         surplus_minor = amount_less (surplus_minor, left[i]);
-        last = left[i] > 0 ? i : last;
+        last = left[i] + bad[i] > 0 ? i : last;
     }
+    for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
+        (void) amount_move (&surplus_minor, &left[i], bad[i]);
+    surplus_minor = request->advance ? surplus_minor : 0;
     for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
         (void) amount_move (
             &surplus_minor, &left[i], amount_less (total_for (invoice, invoice_about (invoice, i)), left[i]));

@@ -238,6 +238,7 @@ void settlement_follow (
             continue;
         struct settlement *settlement = settlement_open (call, before, &providers.ids[i]);
         settlement->booking = after;
+        settlement_find_charges (settlement, before.reservation);
         if (call->undo != NULL)
             settlement_restore_lapsed (settlement, call->undo);
         settlement->account.joins_refunds =

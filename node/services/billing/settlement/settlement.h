@@ -133,4 +133,9 @@ struct settlement_undo {
 /* Before the account follows the restored booking. Does nothing to another account. */
 void settlement_restore_lapsed (struct settlement *settlement, struct settlement_undo *undo);
 
+/* ---- settlement_fees.c */
+
+/* Fills the account's charges. `before` is NULL for an order; the settlement has the changed booking already. */
+void settlement_find_charges (struct settlement *settlement, const struct reservation *before);
+
 #endif
