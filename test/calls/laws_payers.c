@@ -153,6 +153,24 @@ void laws_payers_try_pool (struct laws_account *story)
         LAW_22, "the credit beside an unpaid invoice", (int64_t) amount_min (credit, got->invoice.unpaid_minor), 0);
 }
 
+/* Some of the money that has moved to the booking is refunded, and perhaps handed back. */
+static void refund_moved (struct laws_account *story, const struct id *source)
+{
+    const struct pay_bill_reply *bill = laws_account_bill (story);
+    for (size_t i = 0; i < bill->payments_count; i++) {
+        const struct payment *moved = &bill->payments[i];
+        const struct pay_reply *reply =
+            id_equal (&moved->moved_payment, source)
+                ? DO (PAY_REFUND, pay_refund, moved->payment,
+                      SET (amount_minor, 1 + calls_below (story->world, moved->amount_minor)))
+                : NULL;
+        if (reply == NULL || calls_chance (story->world, 50))
+            continue;
+        const struct payment *refunding = calls_load (story->world, TABLE_PAYMENT, &moved->payment);
+        (void) DO (PAY_RESOLVE, pay_resolve, moved->payment, refunding->step.number, SET (by_hand, true));
+    }
+}
+
 /* A table's deposit of 40.00 is deducted, and turns out never to have come. */
 void laws_payers_try_deposit (struct laws_account *story)
 {
@@ -170,11 +188,13 @@ void laws_payers_try_deposit (struct laws_account *story)
     (void) DO (RESERVE_CREATE, reserve_create, .reservation = table, .mode = RESERVE_MODE_BOOK,
         .items = &(struct reserve_item){tables, hour, SET (people, 4)}, .items_count = 1);
     (void) DO (PAY_CREATE, pay_create, .payment = payment, .about = table, .way = PAY_WAY_DESK);
-    (void) DO (PAY_TRANSFER, pay_transfer, table, story->id, SET (source, TRANSFER_SOURCE_DEPOSIT),
-        SET (amount_minor, 1 + calls_below (world, 4000)));
-    (void) DO (PAY_REVERSE, pay_cancel, payment);
-    laws_expect_equal (
-        LAW_18, "what is due for the table's line", (int64_t) bill_for (story, table)->lines->due_minor, 4000);
+    const struct pay_amount_reply *moved = DO (PAY_TRANSFER, pay_transfer, table, story->id,
+        SET (source, TRANSFER_SOURCE_DEPOSIT), SET (amount_minor, 1 + calls_below (world, 4000)));
+    if (calls_chance (world, 50))
+        refund_moved (story, &payment);
+    (void) DO (PAY_REVERSE, pay_cancel, payment, SET (with_refunds, true));
+    laws_expect_equal (LAW_18, "what is due for the table", (int64_t) bill_for (story, table)->bill.due_minor,
+        4000 - (moved != NULL ? (int64_t) moved->amount_minor : 0));
     laws_expect_equal (LAW_18, "the amount due without the deposit",
         (int64_t) laws_account_bill (story)->bill.due_minor, (int64_t) due_minor);
 }

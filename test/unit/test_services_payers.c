@@ -771,6 +771,86 @@ static void test_payers__the_fee_for_the_first_night_is_its_payers (void **state
     expect_bill (absent, 11000, 11000, 0);
 }
 
+/* The first payment of the booking. */
+static struct id payment_in (struct id about)
+{
+    struct pay_bill_reply reply;
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){about}, &reply);
+    return reply.payments->payment;
+}
+
+static void test_payers__a_reversed_deposit_is_due_once (void **state)
+{
+    (void) state;
+    const struct id table = table_with_deposit (100), meal = dinner ();
+    DO (PAY_TRANSFER, pay_transfer, .about = table, .target = meal, SET (source, TRANSFER_SOURCE_DEPOSIT),
+        SET (amount_minor, 2500));
+    const struct id deposit = payment_in (table);
+    DO (PAY_REVERSE, pay_cancel, .payment = deposit);
+    expect_bill (table, 1500, 0, 0);
+    expect_bill (meal, 2800, 0, 0);
+}
+
+static void test_payers__change_pays_no_bad_debt (void **state)
+{
+    (void) state;
+    for (int is_firms = 0; is_firms < 2; is_firms++) {
+        const struct id stay = stay_of (1);
+        const int64_t before = cash ();
+        if (is_firms)
+            DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"));
+        DO (PAY_WRITE_OFF, pay_write_off, .about = stay);
+        charge (stay, "Minibar", 2000);
+        (void) PAY (stay, SET (amount_minor, 5000));
+        assert_int_equal (cash () - before, 2000);
+        assert_int_equal (bill (stay).written_off_minor, 11000);
+        charge (stay, "Minibar", 2000);
+        (void) PAY (stay, SET (amount_minor, 5000), SET (tender, PAY_TENDER_TRANSFER));
+        assert_int_equal (bill (stay).written_off_minor, 8000);
+    }
+}
+
+static void test_payers__a_reversal_takes_back_the_refunds_of_moved_money (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (2), second = stay_of (1), payment = PAY (first);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = first);
+    DO (PAY_TRANSFER, pay_transfer, .about = first, .target = second);
+    const struct id moved = payment_in (second);
+    const uint64_t step = step_of (moved).number;
+    DO (PAY_RESOLVE, pay_resolve, .payment = moved, .step = step, SET (by_hand, true));
+    assert_int_equal (cash (), 11000);
+    DO (PAY_REVERSE, pay_cancel, .payment = payment, SET (with_refunds, true));
+    assert_int_equal (cash (), 0);
+    expect_bill (first, 0, 0, 0);
+    expect_bill (second, 11000, 0, 0);
+}
+
+static void test_payers__a_reversal_drops_the_goodwill_of_moved_money (void **state)
+{
+    (void) state;
+    const struct id first = stay_of (1), second = stay_of (1), payment = PAY (first);
+    DO (PAY_TRANSFER, pay_transfer, .about = first, .target = second, SET (payment, payment));
+    const struct id moved = payment_in (second);
+    DO (PAY_REFUND, pay_refund, .payment = moved, SET (amount_minor, 1500));
+    DO (PAY_REVERSE, pay_cancel, .payment = payment);
+    expect_bill (second, 11000, 0, 0);
+}
+
+static void test_payers__a_named_payment_brings_what_has_moved_from_it (void **state)
+{
+    (void) state;
+    charge_half_for_cancelling (twin);
+    const struct id first = stay_of (2), second = stay_of (3);
+    DO (INVOICE_CREATE, invoice_create, .about = first, FIRM ("Frim"), LIST (also, struct id, second));
+    const struct id payment = PAY (first, SET (payer_id, 1));
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = first);
+    DO (INVOICE_CREATE, invoice_create, .about = first, FIRM ("Firm"), LIST (also, struct id, second),
+        LIST (payments, struct id, payment));
+    expect_bill (first, 0, 0, 0);
+    expect_bill (second, 0, 22000, 0);
+}
+
 static void test_payers__payers_share_a_waiver (void **state)
 {
     (void) state;
@@ -825,6 +905,11 @@ int main (void)
         TEST (test_payers__an_invoice_is_paid_without_its_bad_debt),
         TEST (test_payers__the_fee_for_the_first_night_is_its_payers),
         TEST (test_payers__payers_share_a_waiver),
+        TEST (test_payers__a_reversed_deposit_is_due_once),
+        TEST (test_payers__change_pays_no_bad_debt),
+        TEST (test_payers__a_reversal_takes_back_the_refunds_of_moved_money),
+        TEST (test_payers__a_reversal_drops_the_goodwill_of_moved_money),
+        TEST (test_payers__a_named_payment_brings_what_has_moved_from_it),
         TEST (test_payers__a_price_with_a_part_deposit_is_not_deducted),
         TEST (test_payers__a_firms_moved_credit_comes_back_to_the_firm),
         TEST (test_payers__a_dish_is_refunded_to_the_diner_who_paid_for_it),

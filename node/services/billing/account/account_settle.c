@@ -314,7 +314,8 @@ static void capture (struct account_state *account, size_t f)
     const bool takes_credit = (account->bill.open || fund->is_advance) &&
                               account->bill.owed_minor == account->bill.price_minor && !fund->is_foreign;
     const uint64_t written_off = account_sum (account, ACCOUNT_SOLD, account_written_off);
-    uint64_t paid = pay_with_new_money (account, f, fund->authorized_minor);
+    const bool spares_change = written_off > 0 && fund->taken_minor > 0; /* it pays no bad debt */
+    uint64_t paid = pay_with_new_money (account, f, spares_change ? fund->taken_minor : fund->authorized_minor);
     fund->recovered_minor = written_off - account_sum (account, ACCOUNT_SOLD, account_written_off);
     fund->brings_tip = false;
     if (paid == 0 && (!takes_credit || fund->taken_minor == 0))

@@ -1,6 +1,8 @@
 /* Who pays the lines of a new invoice, and whose the money is that has paid them already. */
 #include "node/services/billing/pay_calls/pay.h"
 
+#define HOPS_MAX 8 /* from booking to booking, over which a payment's name is followed */
+
 /* The one separate payer who gives up all their lines to the invoice, or else the invoice's number. */
 static uint64_t replaced_payer (const struct account_state *account, uint64_t number)
 {
@@ -22,6 +24,21 @@ static bool is_named (const struct invoice_create_request *request, const struct
     for (size_t i = 0; i < request->payments_count; i++)
         if (id_equal (&request->payments[i], &payment->payment))
             return true;
+    return false;
+}
+
+/* Money stays part of its payment when it moves to another booking. */
+static bool comes_from_named (struct service_call *call, struct payment payment)
+{
+    const struct invoice_create_request *request = call->request;
+    for (size_t i = 0, mark = call->arena->used;
+         request->payments_count > 0 && payment.has_moved_payment && i < HOPS_MAX; i++) {
+        const struct id source = payment.moved_payment;
+        const bool exists = payment_load (call, &source, &payment);
+        call->arena->used = mark;
+        if (!exists || is_named (request, &payment))
+            return exists;
+    }
     return false;
 }
 
@@ -82,11 +99,12 @@ struct invoice_payer invoice_payer_enter (
     for (size_t f = 1; f < account->funds_count && has_ids; f++) {
         const struct payment *payment = &settlement->payments[f - 1];
         const bool is_known = request->has_payments || payment->has_payer_id;
-        const bool is_guessed = was_guessed (settlement, f, covered->number),
-                   is_assigned = is_named (request, payment) || (is_guessed && is_known);
+        const bool is_buyers = is_named (request, payment) || comes_from_named (settlement->call, *payment),
+                   is_guessed = was_guessed (settlement, f, covered->number),
+                   is_assigned = is_buyers || (is_guessed && is_known);
         result.named += is_named (request, payment);
         if (is_assigned)
-            assign (settlement, f, is_named (request, payment) ? result.payer : ACCOUNT_GUEST, stores);
+            assign (settlement, f, is_buyers ? result.payer : ACCOUNT_GUEST, stores);
         const bool has_crossed = crosses (account, f, covered->number, result.payer, is_known);
         result.frees_money |= payment->way != PAY_WAY_DESK && ((has_crossed && is_known) || is_assigned);
         result.is_unclear[f] = ((has_crossed || is_guessed) && !is_known) ||

@@ -176,10 +176,14 @@ struct change_record pay_change_of (const struct payment *payment, enum change_k
 
 /* ---- pay_lines.c */
 
-/* Gives a new payment the payer and lines that its request names. *due_minor is what they have left to pay, less the payments
- * for them that are under way. False after refusing. */
+/* What a new payment can pay, less the payments that are under way. */
+struct pay_left {
+    uint64_t due_minor, claim_minor; /* the claim includes bad debts */
+};
+
+/* Gives a new payment the payer and lines that its request names, and finds what they have left. False after refusing. */
 bool pay_lines_choose (
-    struct service_call *call, const struct pay_about *about, struct payment *payment, uint64_t *due_minor);
+    struct service_call *call, const struct pay_about *about, struct payment *payment, struct pay_left *left);
 
 /* ---- invoice_payer.c */
 

@@ -197,27 +197,32 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
                                 ? request->guest_only
                                 : request->advance || (separate > 0 && !request->has_amount_minor &&
                                                           !pay_may_handle (call, about, &bill->provider));
-    uint64_t due = amount_less (
-        bill->due_minor + (request->has_amount_minor ? bill->written_off_minor : 0), guest_only ? separate : 0);
+    const uint64_t others_due =
+        guest_only && bill->written_off_minor > 0 ? pay_separate_due (call, about, &bill->provider, false) : separate;
+    struct pay_left left = {amount_less (bill->due_minor, guest_only ? others_due : 0),
+        amount_less (bill->due_minor + bill->written_off_minor, guest_only ? separate : 0)};
+    uint64_t due = request->has_amount_minor ? left.claim_minor : left.due_minor;
     struct under_way begun = under_way (call, bill);
     uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
     due = amount_less (due, pending);
     next = amount_less (next, pending);
+    left.due_minor = amount_less (left.due_minor, pending);
     payment->has_payer_id = request->has_payer_id;
     if (request->payer_id != ACCOUNT_GUEST || request->has_bill_lines) {
-        if (!pay_lines_choose (call, about, payment, &due))
+        if (!pay_lines_choose (call, about, payment, &left))
             return false;
-        next = due;
+        next = due = request->has_amount_minor ? left.claim_minor : left.due_minor;
     }
     const uint64_t amount_minor = request->has_amount_minor || request->tip_only ? request->amount_minor : next;
     /* Only cash against an amount due gives change. All else stays in the till until it is refunded. */
     const bool gives_change = request->tender <= PAY_TENDER_CASH && !request->advance && due > 0;
+    const uint64_t kept = left.due_minor > 0 ? left.due_minor : due;
     payment->amount_minor = amount_minor + request->tip_minor;
     payment->has_taken_minor = request->way == PAY_WAY_DESK;
     payment->taken_minor =
-        payment->has_taken_minor ? payment->amount_minor - (gives_change ? amount_less (amount_minor, due) : 0) : 0;
+        payment->has_taken_minor ? payment->amount_minor - (gives_change ? amount_less (amount_minor, kept) : 0) : 0;
     if (call->rules >= RULES_5) {
         payment->has_guest_only = payment->guest_only =
             !payment->has_invoice && payment->payer_id == ACCOUNT_GUEST &&

@@ -35,7 +35,7 @@ static uint64_t left_to_pay (const struct settlement *settlement, const struct p
 }
 
 bool pay_lines_choose (
-    struct service_call *call, const struct pay_about *about, struct payment *payment, uint64_t *due_minor)
+    struct service_call *call, const struct pay_about *about, struct payment *payment, struct pay_left *left)
 {
     const struct pay_create_request *request = call->request;
     const size_t mark = call->arena->used;
@@ -59,7 +59,7 @@ bool pay_lines_choose (
             "these are not lines of one payer, each named once; read the bill with its lines", "bill_lines");
     if (call->answered || !pay_check_payer (settlement, payment->payer_id, "payer_id"))
         return false;
-    *due_minor = left_to_pay (settlement, payment, request->has_amount_minor);
+    *left = (struct pay_left){left_to_pay (settlement, payment, false), left_to_pay (settlement, payment, true)};
     call->arena->used = mark;
     return true;
 }

@@ -5,6 +5,14 @@
 #include "node/services/billing/journal.h"
 #include "node/services/billing/till/till.h"
 
+typedef bool refund_test (const struct payment *payment, const struct pay_step *step);
+
+static bool is_handed_back (const struct payment *payment, const struct pay_step *step)
+{
+    return step->kind == PAY_STEP_KIND_REFUND && step->result == PAY_RESULT_DONE && step->has_receipt &&
+           !payment_only_moves (payment, step);
+}
+
 static bool is_in_other_tender (const struct payment *payment, const struct pay_step *step)
 {
     return step->kind == PAY_STEP_KIND_REFUND && step->result == PAY_RESULT_DONE && step->has_tender &&
@@ -12,12 +20,12 @@ static bool is_in_other_tender (const struct payment *payment, const struct pay_
 }
 
 /* Refunds are a part of the mistake, and each tender must end as it began. Returns what the payment holds again. */
-static uint64_t take_back_refunds (struct settlement *settlement, struct payment *payment)
+static uint64_t take_back_refunds (struct settlement *settlement, struct payment *payment, refund_test *is_taken)
 {
     uint64_t sum = 0;
     for (size_t i = 0; i < payment->steps_count; i++) {
         struct pay_step *refund = &payment->steps[i];
-        if (!is_in_other_tender (payment, refund))
+        if (!is_taken (payment, refund))
             continue;
         pay_refund_came_back (settlement->call, payment, refund);
         (void) settlement_money_moved (settlement, payment, refund);
@@ -109,7 +117,8 @@ static void reverse_entered (struct service_call *call, struct payment *payment,
     account_revoke (&settlement->account, fund, payment->debt_minor - payment->moved_minor);
     struct payment changed = *payment;
     call->holds_credit = payment->has_debt_minor;
-    reverse (settlement, &changed, left + (refunds_stand ? 0 : take_back_refunds (settlement, &changed)));
+    reverse (settlement, &changed,
+        left + (refunds_stand ? 0 : take_back_refunds (settlement, &changed, is_in_other_tender)));
     call->arena->used = mark;
     if (has_tip && !call->damaged)
         pay_tip_remove (call, about, payment);
@@ -135,6 +144,29 @@ static void reverse_moved (struct service_call *call, const struct payment *paym
             call, pay_change_of (payment, CHANGE_KIND_REFUND), &payment->provider, payment_held (payment), 0);
 }
 
+/* The goodwill and the refunds of its money in other bookings go the same way as its own. */
+static void revoke_moved (struct service_call *call, const struct payment *source, bool with_refunds)
+{
+    struct id list[PAY_MOVES_MAX];
+    struct payment moved;
+    size_t count = pay_move_trace (call, source, list);
+    for (const size_t mark = call->arena->used; count-- > 1; call->arena->used = mark) {
+        struct settlement *settlement =
+            payment_load (call, &list[count], &moved) ? pay_settlement (call, &moved) : NULL;
+        if (settlement == NULL)
+            continue;
+        const size_t fund = settlement_fund (settlement, &moved.payment);
+        const uint64_t handed_minor = moved.refunded_minor - moved.moved_minor;
+        if (account_allowed_by (&settlement->account, fund) == 0 && (!with_refunds || handed_minor == 0))
+            continue;
+        settlement->actor = &call->principal.id;
+        account_revoke (&settlement->account, fund, with_refunds ? 0 : handed_minor);
+        if (with_refunds && take_back_refunds (settlement, &moved, is_handed_back) > 0)
+            payment_store_reversal (call, &moved, moved.has_step ? &moved.step : NULL, 0, false);
+        pay_settle (call, settlement, &moved);
+    }
+}
+
 void pay_reverse_apply (struct service_call *call)
 {
     const struct pay_cancel_request *request = call->request;
@@ -145,8 +177,9 @@ void pay_reverse_apply (struct service_call *call)
     if (!payment.has_moved_from && payment.moved_minor > 0) { /* money that never came has paid for no other booking */
         if (!may_change (call, &payment, true) || !pay_debt_check (call, &about, &payment, payment.refunded_minor))
             return;
+        revoke_moved (call, &payment, request->with_refunds);
         pay_move_undo_all (call, &payment);
-        if (!pay_open_desk (call, &request->payment, &payment, &about)) /* its deposit may have come back */
+        if (!pay_open_desk (call, &request->payment, &payment, &about))
             return;
     }
     if (!payment.has_moved_from)

@@ -2,8 +2,6 @@
 
 #include "node/services/base/ids.h"
 
-#define MOVES_MAX 64 /* that one reversal follows; the money of further ones becomes a debt */
-
 uint64_t pay_payer_in (const struct settlement *source, uint64_t payer, const struct id *target)
 {
     const size_t mark = source->call->arena->used;
@@ -203,8 +201,9 @@ static void restore (struct service_call *call, const struct id *id, uint64_t am
     call->arena->used = mark;
 }
 
-/* False if the payment that it came from can no longer take it. */
-static bool undo_move (struct service_call *call, const struct payment *moved)
+/* False if the payment that it came from can no longer take it. A deposit stays deducted unless the move was the mistake,
+ * because the table and the meal would both ask for it. */
+static bool undo_move (struct service_call *call, const struct payment *moved, bool was_mistake)
 {
     const size_t mark = call->arena->used;
     struct payment source;
@@ -216,7 +215,7 @@ static bool undo_move (struct service_call *call, const struct payment *moved)
         withdraw (settlement, &(struct pay_move){.to = moved->moved_from, .payer = ACCOUNT_UNKNOWN}, *moved,
             payment_held (moved));
     call->arena->used = mark;
-    if (moved->from_deposit)
+    if (moved->from_deposit && was_mistake)
         pay_use_deposit (call, &moved->moved_from, &moved->provider, -(int64_t) payment_held (moved));
     restore (call, &moved->moved_payment, payment_held (moved));
     return true;
@@ -236,7 +235,7 @@ static size_t list_moves (struct service_call *call, struct id source, struct id
         if (first < i || !payment.steps[i].has_moved_to)
             continue;
         for (size_t k = payments_of (call, target, pay_about_load (call, target)->kind, &all);
-             k-- > 0 && count < MOVES_MAX;)
+             k-- > 0 && count < PAY_MOVES_MAX;)
             if (id_equal (&all[k].moved_payment, &source))
                 list[count++] = all[k].payment;
     }
@@ -244,12 +243,11 @@ static size_t list_moves (struct service_call *call, struct id source, struct id
     return count;
 }
 
-/* The payment, followed by all that its money has reached. */
-static size_t trace_moves (struct service_call *call, const struct payment *source, struct id list[MOVES_MAX])
+size_t pay_move_trace (struct service_call *call, const struct payment *source, struct id list[PAY_MOVES_MAX])
 {
     size_t count = 1;
     list[0] = source->payment;
-    for (size_t i = 0; i < count && count < MOVES_MAX; i++)
+    for (size_t i = 0; i < count && count < PAY_MOVES_MAX; i++)
         count = list_moves (call, list[i], list, count);
     return count;
 }
@@ -271,9 +269,9 @@ void pay_set_tender (struct service_call *call, struct payment *payment, uint64_
 
 void pay_move_correct_all (struct service_call *call, const struct payment *source)
 {
-    struct id list[MOVES_MAX];
+    struct id list[PAY_MOVES_MAX];
     struct payment moved;
-    for (size_t count = trace_moves (call, source, list), mark = call->arena->used; count-- > 1;
+    for (size_t count = pay_move_trace (call, source, list), mark = call->arena->used; count-- > 1;
          call->arena->used = mark)
         if (payment_load (call, &list[count], &moved))
             pay_set_tender (call, &moved, source->tender, 0);
@@ -281,17 +279,17 @@ void pay_move_correct_all (struct service_call *call, const struct payment *sour
 
 void pay_move_undo_all (struct service_call *call, const struct payment *source)
 {
-    struct id list[MOVES_MAX];
+    struct id list[PAY_MOVES_MAX];
     struct payment moved;
-    size_t count = trace_moves (call, source, list);
+    size_t count = pay_move_trace (call, source, list);
     for (const size_t mark = call->arena->used; count-- > 1; call->arena->used = mark)
         if (payment_load (call, &list[count], &moved) && payment_held (&moved) > 0)
-            (void) undo_move (call, &moved);
+            (void) undo_move (call, &moved, false);
 }
 
 void pay_move_back (struct service_call *call, const struct payment *payment)
 {
-    if (undo_move (call, payment))
+    if (undo_move (call, payment, true))
         return;
     const size_t mark = call->arena->used;
     const struct settlement *settlement = pay_settlement (call, payment);

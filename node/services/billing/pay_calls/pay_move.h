@@ -12,6 +12,8 @@
 
 #include "node/services/billing/pay_calls/pay.h"
 
+#define PAY_MOVES_MAX 64 /* that one reversal follows; the money of further ones becomes a debt */
+
 struct pay_move {
     struct id provider, from, to;
     uint64_t payer, target_payer;
@@ -37,6 +39,8 @@ void pay_move_onto_bill (struct service_call *call, const struct pay_move *move,
 void pay_move_back (struct service_call *call, const struct payment *payment);
 /* Stores the payment with that method, for the refunds that are still to come. `receipt` is 0 or goes to the customer. */
 void pay_set_tender (struct service_call *call, struct payment *payment, uint64_t tender, uint64_t receipt);
+/* Lists the payment, and then all that its money has reached. Returns how many. */
+size_t pay_move_trace (struct service_call *call, const struct payment *source, struct id list[PAY_MOVES_MAX]);
 /* Gives its method to what other bookings have of its money. */
 void pay_move_correct_all (struct service_call *call, const struct payment *source);
 /* Takes back what other bookings still have of its money. */
