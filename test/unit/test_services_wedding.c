@@ -265,6 +265,45 @@ static void test_wedding__all_share_a_conversation_until_one_withdraws (void **s
     assert_refused (say (&drummer, bands), REFUSED, "NOBODY_THERE");
 }
 
+static struct id reinstate_after_a_withdrawal (void)
+{
+    const struct id id = book_wedding ();
+    assert_ok (world_resolve (w, CANCEL, &drummer, &id));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CANCEL, &host,
+        &(struct reserve_cancel_request){.reservation = id, .has_reason = true, .reason = BYTES_LITERAL ("Flooded")}));
+    assert_ok (
+        world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &host, &(struct reserve_attend_request){.reservation = id}));
+    return id;
+}
+
+static bool has_withdrawn (struct reservation booking, const struct id *provider)
+{
+    for (size_t i = 0; i < booking.answers_count; i++)
+        if (booking.answers[i].kind == ANSWER_KIND_WITHDREW && id_equal (&booking.answers[i].provider, provider))
+            return true;
+    return false;
+}
+
+static void test_wedding__a_withdrawal_ends_when_the_booking_is_reinstated (void **state)
+{
+    (void) state;
+    const struct id id = reinstate_after_a_withdrawal ();
+    assert_ok (world_resolve (w, CANCEL, &alice, &id));
+    assert_true (has_withdrawn (seen_by (&alice, &id), &quartet));
+    assert_false (has_withdrawn (seen_by (&alice, &id), &barn));
+}
+
+static void test_wedding__an_export_has_a_withdrawal_that_version_5_kept (void **state)
+{
+    (void) state;
+    struct privacy_export_reply reply;
+    const struct id id = reinstate_after_a_withdrawal ();
+    assert_false (has_withdrawn (seen_by (&alice, &id), &barn));
+    assert_ok (world_read (w, METHOD_NUMBER_PRIVACY_EXPORT, &alice, &(struct privacy_request){.about = id}));
+    world_reply (w, &privacy_export_reply_type, &reply);
+    assert_true (has_withdrawn (reply.reservation, &barn));
+}
+
 static void pass_days (uint64_t day)
 {
     w->now_ms = day * DAY_MS;
@@ -411,6 +450,9 @@ int main (void)
         TEST (a_deletion_finishes_although_a_cancellation_begins_a_refund),
         TEST (an_export_has_each_message_once),
         TEST (an_erasure_reaches_a_replaced_business),
+        TEST (a_withdrawal_ends_when_the_booking_is_reinstated),
+        cmocka_unit_test_setup_teardown (
+            test_wedding__an_export_has_a_withdrawal_that_version_5_kept, setup_version_5, teardown),
         cmocka_unit_test_setup_teardown (
             test_wedding__an_erasure_reaches_a_replaced_business, setup_version_5, teardown),
     };

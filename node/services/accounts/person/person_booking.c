@@ -160,8 +160,15 @@ void person_export_booking_read (struct service_call *call)
         order_show_due (call, &data->order);
     } else {
         struct reserve_part part = reserve_part (call, &data->reservation, RIGHT_BOOKINGS);
+        struct provider_answer *answers = data->reservation.answers;
+        const size_t count = data->reservation.answers_count;
         reserve_show_part (call, &data->reservation, &part);
         reserve_show_row (call, &data->reservation);
+        if (part.whole) { /* with the withdrawals that version 5 kept after a provider had returned */
+            data->reservation.has_answers = count > 0;
+            data->reservation.answers = answers;
+            data->reservation.answers_count = count;
+        }
     }
     service_reply_ok (call, &privacy_export_reply_type, data);
 }

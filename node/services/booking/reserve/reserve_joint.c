@@ -188,16 +188,27 @@ void joint_answer (struct service_call *call, struct reservation *record, const 
 
 void joint_forget_answers (struct service_call *call, const struct reservation *old, struct reservation *moved)
 {
-    if (call->rules < RULES_6 || old->answers_count == 0 || old->state != RESERVE_STATE_HELD)
+    if (call->rules < RULES_6 || old->answers_count == 0)
         return;
+    const struct provider_answer *all = old->answers, *end = all + old->answers_count;
     const struct joint_providers were = joint_providers (call, old), are = joint_providers (call, moved);
+    const bool is_hold = old->state == RESERVE_STATE_HELD;
     moved->answers = service_alloc (call, old->answers_count * sizeof *moved->answers);
     moved->answers_count = 0;
-    for (const struct provider_answer *answer = old->answers; answer < old->answers + old->answers_count; answer++)
-        if (answer->kind == ANSWER_KIND_WITHDREW || has_provider (were, &answer->provider) ||
-            !has_provider (are, &answer->provider))
+    for (const struct provider_answer *answer = all; answer < end; answer++) {
+        const bool lapses =
+            answer->kind == ANSWER_KIND_WITHDREW || (is_hold && !has_provider (were, &answer->provider));
+        if (!lapses || !has_provider (are, &answer->provider))
             moved->answers[moved->answers_count++] = *answer;
+    }
     moved->has_answers = moved->answers_count > 0;
+}
+
+bool joint_has_returned (struct service_call *call, const struct reservation *whole, const struct id *part,
+    const struct provider_answer *answer)
+{
+    return call->rules >= RULES_6 && answer->kind == ANSWER_KIND_WITHDREW &&
+           has_provider (providers_besides (call, whole, part), &answer->provider);
 }
 
 bool joint_has_offer (const struct reservation *record)

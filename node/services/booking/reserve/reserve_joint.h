@@ -48,8 +48,11 @@ void joint_answer (struct service_call *call, struct reservation *record, const 
 /* Whether a provider has offered another price, which only reserve.Confirm accepts. */
 bool joint_has_offer (const struct reservation *record);
 
-/* What a provider answered before it was taken out is not about the items with which it comes back. */
+/* What a provider answered before it left is not about the items with which it comes back. The records may be the same. */
 void joint_forget_answers (struct service_call *call, const struct reservation *old, struct reservation *moved);
+/* Whether the answer is the withdrawal of a provider that is back in the whole, outside that part. */
+bool joint_has_returned (struct service_call *call, const struct reservation *whole, const struct id *part,
+    const struct provider_answer *answer);
 
 /* For a reply, while the record has all its items: sets `providers`, and leaves the answers that the caller may read. */
 void joint_show (struct service_call *call, struct reservation *record, bool whole);

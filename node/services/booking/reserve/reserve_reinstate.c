@@ -4,6 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
@@ -130,6 +131,7 @@ bool reserve_reinstate (struct service_call *call, struct reservation *booked, u
         (!PLANTED (UNCHECKED_REINSTATE) && !reserve_units_check (call, booked)))
         return false;
     stay_reinstate (call, booked, stages != NULL);
+    joint_forget_answers (call, booked, booked);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     if (stages != NULL)
         restore_stages (call, booked, stages);

@@ -163,7 +163,8 @@ static void follow_answers (struct service_call *call, const struct txn_follow_r
         whole.state >= RESERVE_STATE_RELEASED)
         return;
     for (size_t i = 0; i < request->answers_count; i++)
-        changed = joint_put_answer (call, &whole, request->answers[i]) || changed;
+        if (!joint_has_returned (call, &whole, &request->news->from, &request->answers[i]))
+            changed = joint_put_answer (call, &whole, request->answers[i]) || changed;
     if (changed)
         reserve_put (call, &whole);
 }
