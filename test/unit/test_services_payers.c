@@ -851,6 +851,27 @@ static void test_payers__a_named_payment_brings_what_has_moved_from_it (void **s
     expect_bill (second, 0, 22000, 0);
 }
 
+static void test_payers__an_undo_restores_the_goodwill_of_the_payer_without_a_fee (void **state)
+{
+    (void) state;
+    patch_offer ((struct patch_offer_request){.offer = twin,
+        .has_terms = true,
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_AMOUNT, .value = 3000})}});
+    const struct id stay = stay_of (3), payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 1500));
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), .has_payments = true,
+        LIST (shares, struct invoice_share, {1, SET (quantity, 1)}));
+    const struct bill was = bill (stay);
+    const uint64_t starts_ms = w->now_ms += 1000;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    assert_int_equal (bill (stay).separate_due_minor, 3000 - 500);
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .starts_ms = starts_ms, .ends_ms = starts_ms + 1000),
+        STATUS_OK);
+    assert_int_equal (bill (stay).given_minor, 1500);
+    assert_int_equal (bill (stay).due_minor, was.due_minor);
+}
+
 static void test_payers__payers_share_a_waiver (void **state)
 {
     (void) state;
@@ -905,6 +926,7 @@ int main (void)
         TEST (test_payers__an_invoice_is_paid_without_its_bad_debt),
         TEST (test_payers__the_fee_for_the_first_night_is_its_payers),
         TEST (test_payers__payers_share_a_waiver),
+        TEST (test_payers__an_undo_restores_the_goodwill_of_the_payer_without_a_fee),
         TEST (test_payers__a_reversed_deposit_is_due_once),
         TEST (test_payers__change_pays_no_bad_debt),
         TEST (test_payers__a_reversal_takes_back_the_refunds_of_moved_money),

@@ -315,7 +315,7 @@ static bool is_inherited (const struct account_origin *origin, uint64_t day)
 }
 
 /* The share of the price that the terms charge for the nights which the line gives up. If it only has fewer rooms, these
- * are all its nights. */
+ * are all its nights. It is rounded up, so that no cent of the fee is left for another payer. */
 static uint64_t charged_share (const struct account_state *account, const struct account_origin *origin)
 {
     uint64_t shares[2] = {0}, nights[2] = {0}; /* of those that are given up, and of the others */
@@ -330,7 +330,8 @@ static uint64_t charged_share (const struct account_state *account, const struct
             nights[stays]++;
             shares[stays] += night < on->charge.full_end ? WHOLE_NIGHT
                              : night < on->charge.partial_end
-                                 ? amount_share (WHOLE_NIGHT, on->charge.part, on->charge.whole)
+                                 ? WHOLE_NIGHT - amount_share (WHOLE_NIGHT,
+                                                     amount_less (on->charge.whole, on->charge.part), on->charge.whole)
                                  : 0;
         }
     }

@@ -52,11 +52,13 @@ static bool list (
 
 static bool list_all (struct settlement *was, struct folio_booking after, struct change_record *change)
 {
-    struct account_state *old = &was->account,
-                         *now = &settlement_open (was->call, was->booking, &old->bill.provider)->account;
+    struct settlement *changed = settlement_open (was->call, was->booking, &was->account.bill.provider);
+    struct account_state *old = &was->account, *now = &changed->account;
     uint64_t lapsed[ACCOUNT_FUNDS_MAX] = {0};
     struct folio folio;
     folio_open (was->call, after, &old->bill.provider, &folio);
+    changed->booking = after;
+    settlement_find_charges (changed, was->booking.reservation);
     account_follow (now, &folio);
     for (size_t f = 0; f < old->funds_count; f++)
         lapsed[f] = amount_less (account_allowed_by (old, f), account_allowed_by (now, f));
