@@ -57,15 +57,17 @@ static void recover (struct laws_account *story)
                     .undo = true});
 }
 
-/* Invoices the rest, pays every invoice, and hands all credit back. */
+/* Invoices the rest, pays every invoice with the bad debts of its other bookings, and hands all credit back. */
 static void settle (struct laws_account *story)
 {
-
     (void) laws_account_invoice (story, NULL, 0);
     const struct invoice_list_reply *list = laws_account_invoices (story);
-    for (size_t i = 0; i < list->invoices_count; i++)
-        if (list->invoices[i].unpaid_minor > 0)
-            laws_account_pay_invoice (story, list->invoices[i].number, 0);
+    for (size_t i = 0; i < list->invoices_count; i++) {
+        const uint64_t bad_minor = list->invoices[i].written_off_minor,
+                       all = list->invoices[i].unpaid_minor + bad_minor;
+        if (all > 0)
+            laws_account_pay_invoice (story, list->invoices[i].number, bad_minor > 0 ? all : 0);
+    }
     (void) laws_account_hand_back (story);
     const struct bill bill = laws_account_bill (story)->bill;
     laws_expect_equal (LAW_11, "what a settled booking has paid", (int64_t) (bill.paid_minor + bill.given_minor),

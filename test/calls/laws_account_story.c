@@ -209,11 +209,9 @@ static void pay (struct laws_account *story)
     const struct pay_reply *reply = laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &request);
     if (reply == NULL || request.way != PAY_WAY_DESK)
         return;
-    uint64_t due = bill.due_minor +
-                   (!request.has_amount_minor                    ? 0
-                       : request.guest_only && shown->has_payers ? shown->payers->written_off_minor
-                                                                 : bill.written_off_minor) -
-                   (request.guest_only ? bill.separate_due_minor : 0);
+    uint64_t due = bill.due_minor - (request.guest_only ? bill.separate_due_minor : 0);
+    if (due == 0 && request.has_amount_minor)
+        due = request.guest_only && shown->has_payers ? shown->payers->written_off_minor : bill.written_off_minor;
     bool gives_change = request.tender == PAY_TENDER_CASH && !request.advance && due > 0 &&
                         reply->amount_minor > due + request.tip_minor;
     story->till_minor += (int64_t) (gives_change ? due + request.tip_minor : reply->amount_minor);
