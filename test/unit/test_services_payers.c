@@ -856,7 +856,7 @@ static void test_payers__an_undo_restores_the_goodwill_of_the_payer_without_a_fe
     (void) state;
     patch_offer ((struct patch_offer_request){.offer = twin,
         .has_terms = true,
-        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_AMOUNT, .value = 3000})}});
+        .terms = {LIST (cancellation, struct cancel_step, {.kind = TERMS_CHARGE_KIND_NIGHTS, .value = 1})}});
     const struct id stay = stay_of (3), payment = PAY (stay);
     DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 1500));
     DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"), .has_payments = true,
@@ -864,7 +864,7 @@ static void test_payers__an_undo_restores_the_goodwill_of_the_payer_without_a_fe
     const struct bill was = bill (stay);
     const uint64_t starts_ms = w->now_ms += 1000;
     DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
-    assert_int_equal (bill (stay).separate_due_minor, 3000 - 500);
+    assert_int_equal (bill (stay).separate_due_minor, 11000 - 500);
     assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
                           .starts_ms = starts_ms, .ends_ms = starts_ms + 1000),
         STATUS_OK);

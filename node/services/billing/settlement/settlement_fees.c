@@ -13,7 +13,11 @@ static bool is_absent (const struct reservation *after, const struct reservation
 static void add_chain (struct account_state *account, const struct stay *stay, size_t c)
 {
     const struct reservation *booked = stay->all->reservation;
-    const struct stay_charge charge = stay_charge_now (stay, c);
+    struct stay_charge charge = stay_charge_now (stay, c);
+    if (charge.flat) /* it is for the stay, and the payers share it by their prices */
+        charge = (struct stay_charge){.partial_end = UINT64_MAX,
+            .part = charge.amount_minor,
+            .whole = stay_price (stay, stay->chains.list[c].items, 0, UINT64_MAX)};
     for (size_t i = 0; i < booked->items_count; i++) {
         const struct reserve_item *item = &booked->items[i];
         const bool is_timed = stay->head.bucket_kind != BUCKET_KIND_NIGHT;
