@@ -209,6 +209,24 @@ static void test_services_txn__a_move_holds_both_places_until_it_is_decided (voi
     assert_int_equal (world_reservation (w, &id).items[1].first, 2);
 }
 
+static void test_services_txn__a_part_forgets_the_withdrawal_of_a_business_that_returns (void **state)
+{
+    (void) state;
+    struct move move;
+    struct principal desk = world_principal (300, ROLE_CUSTOMER | ROLE_STAFF);
+    struct id part, id = make (RESERVE_MODE_BOOK, &part), provider = world_reservation (w, &id).providers[0];
+    world_member (w, &provider, &desk, MEMBER_ROLE_STAFF);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &id), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (world_reservation (o, &part).answers_count, 1);
+    begin_move (&move, &id);
+    assert_int_equal (end_move (&move), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (world_reservation (o, &part).answers_count, 0);
+}
+
 static void test_services_txn__a_move_that_is_given_up_leaves_what_there_was (void **state)
 {
     (void) state;
@@ -485,6 +503,7 @@ int main (void)
         TEST (old_news_change_nothing),
         TEST (a_move_holds_both_places_until_it_is_decided),
         TEST (a_move_that_is_given_up_leaves_what_there_was),
+        TEST (a_part_forgets_the_withdrawal_of_a_business_that_returns),
         TEST (a_move_of_what_has_changed_meanwhile_is_in_doubt),
         TEST (one_side_is_confirmed__and_the_other_given_back),
         TEST (a_hold_without_items_in_its_shard_is_confirmed),

@@ -59,6 +59,7 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
         part.has_rest = true;
         part.rest = news->rest;
     }
+    joint_forget_answers (call, &part, &part);
     part.has_alone = part.alone = news->alone;
     if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */
         stay_cancel_part (call, &part, news->fee_minor);
