@@ -425,7 +425,7 @@ END
 
 @test "the command is killed with its children and starts again, on the given ports" {
   local port
-  port=$(port_base 1)
+  port=$(($(port_base 1) + 20)) # the block's first port can be the gateway's of the block before
   cat >program <<END
 [ -e child ] || { setsid sleep 600 & echo \$! >child; echo working; wait; exit 1; }
 ! kill -0 \$(cat child) && grep :$((port + 1)) \$MAITRE_CLUSTER && maitre chaos run test.chaos --port $port 2>&1 | grep 'port $port is in use'
