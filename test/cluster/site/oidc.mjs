@@ -84,7 +84,7 @@ task ("N4: an identity joins an account only when its user asks, and a second fa
   await press (dialog (later), "Disconnect");
   await enter (dialog (later), { "Code or recovery code": recoveryCode });
   await press (dialog (later), "Disconnect");
-  await see (later, "Connect it to log in");
+  await later.waitForURL (/\/login/);
   assert.notEqual (await userOf (who), user.id);
 });
 

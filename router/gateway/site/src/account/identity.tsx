@@ -52,6 +52,7 @@ function Disconnect({ login, onClose }: { login: string; onClose: () => void }) 
   return (
     <Dialog title={t("Disconnect ## a login")} onClose={onClose}>
       <Form onSubmit={save} submit={t("Disconnect ## a login")} danger>
+        <p>{t("You are logged out wherever you logged in with it.")}</p>
         <PasswordField value={password} onChange={setPassword} />
         {field}
       </Form>
