@@ -35,6 +35,7 @@ struct leadership_node {
     uint32_t far_end;             /* of the first of them */
     bool is_full, is_unreachable;
     bool is_silent;  /* gossip does not take it for alive */
+    bool has_left;   /* it was removed, or is forbidden */
     bool disk_hangs; /* the present sync takes much longer than its usual ones; known only of the own node */
 };
 

@@ -112,9 +112,10 @@ static void await_broken_link (struct shard *self)
         const struct leadership_node *node = node_of (self, member);
         if (member->rank == 0 && node->far_end != 0)
             self->far_end = node->far_end;
-        if (member->node == self->far_end && node->is_silent)
-            self->balance_next_ms = self->now_ms + LINK_KNOWN_MS;
     }
+    const struct leadership_node *far_end = &self->view->nodes[self->far_end];
+    if (far_end->is_silent && !far_end->has_left)
+        self->balance_next_ms = self->now_ms + LINK_KNOWN_MS;
 }
 
 /* A shard that lacks room only serves reads, so room does not make up for any other trouble. */

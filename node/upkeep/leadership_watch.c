@@ -84,11 +84,11 @@ static void watch_peer (struct upkeep *upkeep, uint32_t node)
             RAFT_PULSE_MS, node_config_stretch (&core->config, LINKS_BROKEN_MS));
     struct leadership_node *seen = &core->leadership.nodes[node];
     /* A node that returns answers Raft before its report arrives, and must not pass for sound until then. */
-
     if (!is_gone && member->has_condition)
         *seen = describe (&member->condition);
     else
-        *seen = listed->left || listed->forbidden ? (struct leadership_node){0} : leadership_disk_of (seen);
+        *seen =
+            listed->left || listed->forbidden ? (struct leadership_node){.has_left = true} : leadership_disk_of (seen);
     seen->is_silent = is_gone || member->state != GOSSIP_ALIVE;
     seen->is_unreachable = is_gone || !core->map.link_up[node] || core->links[node].is_broken;
 }

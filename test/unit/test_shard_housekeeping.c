@@ -324,6 +324,22 @@ static void test_shard_housekeeping__a_broken_link_is_not_mended_by_silence (voi
     shard_world_settle (w);
 }
 
+static void test_shard_housekeeping__the_far_end_of_a_broken_link_need_not_be_a_replica (void **state)
+{
+    (void) state;
+    w->view.has_trouble = true;
+    w->view.nodes[1] = (struct leadership_node){.broken_links = 1, .far_end = 9};
+    crash_until_led_by (3);
+    shard_world_run (w, 2000);
+    w->view = (struct leadership_view){.nodes[9].is_silent = true};
+    shard_world_run (w, 20000);
+    assert_int_equal (shard_world_leader (w), 3);
+    w->view.nodes[9].has_left = true;
+    shard_world_run (w, 12000);
+    assert_int_equal (shard_world_leader (w), 1);
+    shard_world_settle (w);
+}
+
 static void test_shard_housekeeping__a_full_follower_counts_on_no_unreachable_one (void **state)
 {
     (void) state;
@@ -501,6 +517,8 @@ int main (void)
             test_shard_housekeeping__a_full_follower_counts_on_no_unreachable_one, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_broken_link_is_not_mended_by_silence, set_up_balanced, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__the_far_end_of_a_broken_link_need_not_be_a_replica, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_rank_0_that_has_much_to_apply_is_not_asked, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_housekeeping__balance_stops_when_told, set_up_balanced, tear_down),
