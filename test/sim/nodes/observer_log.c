@@ -61,7 +61,7 @@ void observer_check_sender (const struct raft_message *message)
 {
     const struct history_replica *sender = history_replica (message->shard, message->from);
     uint64_t vote = message->type == RAFT_VOTE ? message->from : message->to;
-    if (message->flags & RAFT_FLAG_REJECT)
+    if ((message->flags & RAFT_FLAG_REJECT) != 0 || fleet.nodes[sender->node].is_given_up) /* its log is not observed */
         return;
     if ((message->type == RAFT_VOTE || message->type == RAFT_VOTE_REPLY) &&
         (message->term > sender->term ||
