@@ -355,16 +355,15 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await page.getByRole ("dialog").getByText ("Already invoiced: invoice 1").waitFor ();
   await button (page, "Void £9.00").click ();
   await link (page, "Print credit note 2").waitFor ();
-  // Both payments had paid for it, and the goodwill has returned 0.48 already.
-  await page.getByText ("Refund £4.29 at your card terminal.").waitFor ();
-  await page.getByText ("Hand £4.23 back to the guest.").waitFor ();
+  // It goes back in one refund, and the goodwill has returned 0.48 already.
+  await page.getByText ("Hand £8.52 back to the guest.").waitFor ();
   await checkPage (page, "desk-booking");
   await link (page, "Today").click ();
-  await link (page.getByRole ("listitem").filter ({ hasText: "£4.23" }), "Open the payment").click ();
-  await button (payments.filter ({ hasText: "Hand £4.23" }), "Mark as handed back").click ();
-  await button (page, "Yes, £4.23 is handed back").click ();
-  await page.getByText ("Hand £4.23 back to the guest.").waitFor ({ state: "detached" });
-  assert.equal ((await api ("GET", `/v1/bills/${ann.id}`)).bill.paid_minor, 17477);
+  await link (page.getByRole ("listitem").filter ({ hasText: "£8.52" }), "Open the payment").click ();
+  await button (payments.filter ({ hasText: "Hand £8.52" }), "Mark as handed back").click ();
+  await button (page, "Yes, £8.52 is handed back").click ();
+  await page.getByText ("Hand £8.52 back to the guest.").waitFor ({ state: "detached" });
+  assert.equal ((await api ("GET", `/v1/bills/${ann.id}`)).bill.paid_minor, 17048);
 });
 
 task ("H7: the refund of a terminal payment is made at the terminal", async () => {
