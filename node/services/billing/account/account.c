@@ -110,7 +110,7 @@ void account_merge (struct account_line *to, struct account_line *from)
 /* Where a line goes when the account is full. Its money keeps its payer unless no unsold line has that one. */
 static struct account_line *find_host (const struct account_state *account, const struct account_line *line)
 {
-    for (size_t i = account->lines_count; !account->lines[--i]->sold && i > 0;)
+    for (size_t i = account->lines_count - 1; i > 0 && !account->lines[i]->sold; i--)
         if (account->lines[i]->payer == line->payer)
             return account->lines[i];
     return account->lines[account->lines_count - 1];

@@ -227,7 +227,8 @@ void account_replace_invoice (struct account_state *account, uint64_t number, ui
 static void use_credit (struct account_state *account, size_t fund, bool same_source, unsigned spared)
 {
     uint64_t left = free_credit (account, fund), done = UINT64_MAX;
-    for (size_t i = account->lines_count; i-- > 0 && left > 0 && !account->lines[i]->sold;) {
+    for (size_t end = account->lines_count; end > 0 && left > 0 && !account->lines[end - 1]->sold; end--) {
+        const size_t i = end - 1;
         struct account_line *credit = account->lines[i];
         if (account_has (PROMISED, credit))
             continue;
@@ -279,9 +280,9 @@ static void redirect_refund (struct account_state *account, size_t fund)
 {
     if (account->funds[fund].lines_count + account->funds[account->refunding_fund].lines_count > 0)
         return;
-    for (size_t i = account->lines_count; i-- > 0 && !account->lines[i]->sold;)
-        if (account->lines[i]->shown.kind == INVOICE_LINE_KIND_ITEM)
-            exchange (account, account->lines[i], fund, account->refunding_fund);
+    for (size_t i = account->lines_count; i > 0 && !account->lines[i - 1]->sold; i--)
+        if (account->lines[i - 1]->shown.kind == INVOICE_LINE_KIND_ITEM)
+            exchange (account, account->lines[i - 1], fund, account->refunding_fund);
 }
 
 /* Diners who pay for their own dishes are one payer, so what one has paid too much must not pay for the others. */
@@ -351,8 +352,8 @@ void account_settle (struct account_state *account, const struct folio *folio)
         earmark (account, f);
     }
     const bool has_spared_tips = use_all_credit (account);
-    for (size_t i = account->lines_count; account->joins_refunds && i-- > 0 && !account->lines[i]->sold;)
-        join_refunds (account, account->lines[i]);
+    for (size_t i = account->lines_count; account->joins_refunds && i > 0 && !account->lines[i - 1]->sold; i--)
+        join_refunds (account, account->lines[i - 1]);
     for (size_t f = 1; f < account->funds_count; f++) {
         if (account->funds[f].authorized_minor > 0)
             capture (account, f);
