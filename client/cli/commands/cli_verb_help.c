@@ -187,11 +187,13 @@ static const struct option_help guest = {"for", "a name", "The guest's name, by 
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as the schema */
 static void print_hidden (FILE *out, const struct verb *verb, const struct codec_type *type, bool all)
 {
-    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++)
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct codec_field *field = &type->fields[i];
         if (json_value_is_open (field))
             print_hidden (out, verb, field->type, all || is_hidden (verb, field->name));
         else if (is_option (verb, field) && (all || is_hidden (verb, field->name)))
             print_field (out, verb, field);
+    }
 }
 
 static void print_usual (FILE *out, const struct verb *verb)
