@@ -137,6 +137,7 @@ struct membership {
     struct stop_obstacle stop_obstacles[CLUSTER_NODES_MAX + 1]; /* as of the last diagnosis */
     uint64_t suspended_ms, woke_ms; /* the machine was suspended, in all; end of the last time */
     uint64_t watched_ms;            /* when that was last checked */
+    uint64_t watched_wall_ms;       /* the time of day then: by the members' clocks, or else by its own */
     uint64_t recalled_ms;           /* when the others were last told of the own log, and what they told was kept */
     struct peer_state peers[CLUSTER_NODES_MAX + 1];
     uint64_t heard[STORE_HEARD_MAX]; /* as of the start: the last turns that other folders told of their logs */

@@ -7,12 +7,16 @@
 void suspension_watch (struct membership *membership)
 {
     struct core *core = membership->core;
-    uint64_t suspended_ms = clock_suspended_ms (), awake_ms = membership->watched_ms;
+    const uint64_t suspended_ms = clock_suspended_ms (), awake_ms = membership->watched_ms,
+                   awake_wall_ms = membership->watched_wall_ms;
+    const bool has_slept = suspended_ms >= membership->suspended_ms + SLEEP_MS_MIN;
     membership->watched_ms = core->now_ms;
-    if (suspended_ms < membership->suspended_ms + SLEEP_MS_MIN)
+    membership->watched_wall_ms = !has_slept && core->wall_median_ms != 0 ? core->wall_median_ms : clock_wall_ms ();
+    if (!has_slept)
         return;
     struct shard_event event = {
         .type = SHARD_EVENT_SLEPT, .slept_ms = suspended_ms - membership->suspended_ms, .awake_ms = awake_ms};
+    event.expected_ms = awake_wall_ms + (core->now_ms - awake_ms) + event.slept_ms;
     event_log (EVENT_LOG_WARN, "the machine was suspended", event_log_u64 ("for_ms", event.slept_ms));
     membership->suspended_ms = suspended_ms;
     membership->woke_ms = core->now_ms;

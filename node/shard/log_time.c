@@ -7,6 +7,7 @@
  * passes from then on. */
 #define SLEW_CREDIT_MS_MAX 1000
 #define STEP_MS_MIN 500 /* less is a delay of the network, or slewing */
+#define STALE_MS 5000   /* so long an entry may wait in a socket, or at the leader of a standby follower */
 
 _Static_assert(LOG_TIME_PATIENCE_MS < LOG_TIME_OFF_MS, "a cold leader waits for less than what counts as off");
 
@@ -66,6 +67,7 @@ void log_time_applied (struct log_time *self, uint64_t time_ms, uint64_t mono_ms
         return;
     uint64_t elapsed_ms = mono_ms > self->anchor_mono_ms ? mono_ms - self->anchor_mono_ms : 0;
     note_step (self, time_ms, mono_ms);
+    live = live && mono_ms >= self->stale_until_ms;
     /* An old stamp only tells the least that the time can be. */
     self->last_ms = live || time_ms > self->last_ms + elapsed_ms ? time_ms : self->last_ms + elapsed_ms;
     self->anchor_mono_ms = mono_ms;
@@ -125,6 +127,16 @@ void log_time_slept (struct log_time *self, uint64_t slept_ms)
 {
     if (self->last_ms != 0 && !PLANTED (X5_SLEEP_NOT_COUNTED))
         self->last_ms += slept_ms;
+}
+
+void log_time_wake (
+    struct log_time *self, uint64_t mono_ms, uint64_t slept_ms, uint64_t awake_mono_ms, uint64_t expected_ms)
+{
+    const uint64_t now_ms = read_at (self, mono_ms, 0).time_ms,
+                   behind_ms = expected_ms > now_ms + STEP_MS_MIN ? expected_ms - now_ms : 0,
+                   least_ms = log_time_missed (self, slept_ms, awake_mono_ms);
+    log_time_slept (self, behind_ms < least_ms ? least_ms : behind_ms < slept_ms ? behind_ms : slept_ms);
+    self->stale_until_ms = mono_ms + STALE_MS;
 }
 
 bool log_time_called (

@@ -33,6 +33,7 @@ struct log_time {
     uint64_t slew_credit_ms;        /* monotonic time since the anchor moved that has not been used for slewing */
     uint64_t waiting_since_ms;      /* a cold leader without a median, 0: not */
     uint64_t step_ms, step_mono_ms; /* the last step forward, and when it was */
+    uint64_t stale_until_ms;        /* after a suspension: until then, an entry may have been stamped before it */
     bool cold;
 };
 
@@ -61,6 +62,11 @@ uint64_t log_time_missed (const struct log_time *self, uint64_t slept_ms, uint64
 
 /* The machine was suspended for that long: its monotonic clock stood still. */
 void log_time_slept (struct log_time *self, uint64_t slept_ms);
+
+/* The node has noticed a suspension. A step in the last iteration may also have come before it: log time then lags behind
+ * expected_ms, which is the time of day when that iteration began, plus all that has passed since. */
+void log_time_wake (
+    struct log_time *self, uint64_t mono_ms, uint64_t slept_ms, uint64_t awake_mono_ms, uint64_t expected_ms);
 
 /* A caller's clock says caller_ms, before its call is stamped. If log time would refuse that (it is more than ahead_ms_max ahead)
  * and the median would not, this machine stood still without knowing: the next stamp steps to the median. False: it would refuse

@@ -267,7 +267,7 @@ void shard_step (struct shard *self, const struct shard_event *event)
         compact (self, event->compact_index, 0);
         break;
     case SHARD_EVENT_SLEPT:
-        log_time_slept (&self->log_time, log_time_missed (&self->log_time, event->slept_ms, event->awake_ms));
+        log_time_wake (&self->log_time, self->now_ms, event->slept_ms, event->awake_ms, event->expected_ms);
         self->housekeeping_next_ms = self->pays.next_ms = self->now_ms; /* deadlines have passed meanwhile */
         self->live_after = self->status.last_index > self->live_after ? self->status.last_index : self->live_after;
         break;

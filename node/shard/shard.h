@@ -208,7 +208,8 @@ struct shard_event {
         uint64_t compact_index;
         struct {
             uint64_t slept_ms;
-            uint64_t awake_ms; /* when the loop iteration before it began */
+            uint64_t awake_ms;    /* when the loop iteration before it began */
+            uint64_t expected_ms; /* the time of day at that moment, plus all that has passed since */
         };
         uint64_t life;
         struct {

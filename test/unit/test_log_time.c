@@ -214,10 +214,36 @@ static void test_log_time__counts_a_suspension_once_if_it_has_stepped_before_not
     assert_int_equal (log_time_missed (&leader, slept_ms, 1101), slept_ms);
 }
 
+static void test_log_time__a_step_just_before_a_suspension_does_not_hide_it (void **state)
+{
+    (void) state;
+    struct log_time follower, stepped = warm ();
+    log_time_init (&follower, 0, 0);
+    log_time_applied (&follower, WALL_MS, 1000, true); /* its first entry */
+    log_time_wake (&follower, 1000, DAY_MS, 1000, WALL_MS + DAY_MS);
+    assert_int_equal (log_time_now (&follower, 1000, 0), WALL_MS + DAY_MS);
+
+    log_time_applied (&stepped, WALL_MS + DAY_MS, 1000, true); /* this step came after the suspension */
+    log_time_wake (&stepped, 1000, DAY_MS, 1000, WALL_MS + DAY_MS);
+    assert_int_equal (log_time_now (&stepped, 1000, 0), WALL_MS + DAY_MS);
+}
+
+static void test_log_time__an_entry_from_before_a_suspension_does_not_tell_the_time (void **state)
+{
+    (void) state;
+    struct log_time standby;
+    log_time_init (&standby, 0, 0);
+    log_time_wake (&standby, 1000, DAY_MS, 990, WALL_MS + DAY_MS);
+    log_time_applied (&standby, WALL_MS, 1050, true);
+    assert_int_equal (log_time_stamp (&standby, 2000, WALL_MS + DAY_MS + 1000), WALL_MS + DAY_MS + 1000);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_log_time__counts_a_suspension),
+        cmocka_unit_test (test_log_time__a_step_just_before_a_suspension_does_not_hide_it),
+        cmocka_unit_test (test_log_time__an_entry_from_before_a_suspension_does_not_tell_the_time),
         cmocka_unit_test (test_log_time__counts_a_suspension_once_if_it_has_stepped_before_noticing),
         cmocka_unit_test (test_log_time__a_caller_who_bears_the_median_out_ends_a_pause),
         cmocka_unit_test (test_log_time__x4_neither_all_clocks_nor_a_caller_alone_make_it_step),
