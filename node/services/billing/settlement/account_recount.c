@@ -116,6 +116,17 @@ static const char *check_bill (const struct settlement *settlement, const struct
     return agrees ? NULL : "a bill differs from its booking";
 }
 
+/* bill_count does not read the account, so that a list of bookings need not load each one. */
+static const char *check_due (const struct settlement *settlement, const struct bill *now)
+{
+    const struct account_state *account = &settlement->account;
+    if (account->funds_count == 1 || now->price_minor != now->owed_minor || now->owed_minor == MINOR_UNITS_MAX)
+        return NULL;
+    return bill_left_to_pay (settlement->call, now) != account_sum (account, ACCOUNT_SOLD, account_due)
+               ? "the amount due of a booking differs from its account"
+               : NULL;
+}
+
 static void recount_booking (struct service_call *call, struct recount *recount, const struct id *id)
 {
     struct key coverage = key_entity (TABLE_INVOICE_COVERAGE, id), rows = key_entity (TABLE_FOLIO_ACCOUNT, id),
@@ -139,6 +150,7 @@ static void recount_booking (struct service_call *call, struct recount *recount,
         wrong = wrong != NULL ? wrong : check_lines (&settlement->account, &folio);
         wrong = wrong != NULL ? wrong : check_invoices (settlement);
         wrong = wrong != NULL ? wrong : check_reports (settlement, &folio);
+        wrong = wrong != NULL ? wrong : check_due (settlement, &folio.bill);
         wrong = wrong != NULL ? wrong : check_payments (settlement);
         if (wrong != NULL)
             recount_drift (recount, wrong, id);

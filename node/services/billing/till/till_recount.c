@@ -1,12 +1,15 @@
-/* Each shift adds up, and all shifts together have what the provider's payments have brought in. */
+/* Each shift adds up. All shifts together have what the provider's payments have brought in, and for each payment method
+ * what its receipts say. */
 #include "node/services/billing/till/till.h"
 
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/base/rows.h"
+#include "node/services/billing/receipt/receipt.h"
 #include "schemas/runtime/checksum.h"
 
 struct takings {
-    uint64_t balance; /* of amounts that are weighed by their currency, so that those of two do not cancel out */
+    uint64_t balance;   /* of amounts that are weighed by their currency, so that those of two do not cancel out */
+    uint64_t by_method; /* the same, weighed by their payment method too */
     uint64_t since_ms;
     bool is_wrong;
 };
@@ -14,6 +17,29 @@ struct takings {
 static uint64_t weigh (int64_t amount_minor, struct bytes currency)
 {
     return (uint64_t) amount_minor * (checksum64 (0, currency) | 1);
+}
+
+static uint64_t weigh_method (int64_t amount_minor, struct bytes currency, uint64_t way, uint64_t tender)
+{
+    const uint64_t method = way == PAY_WAY_DESK ? 8 + amount_max (tender, PAY_TENDER_CASH) : way;
+    return (uint64_t) amount_minor * (checksum64 (method, currency) | 1);
+}
+
+/* Imported money was never in the till, but a refund of it is paid from there in cash. */
+static void take_receipts (struct service_call *call, const struct id *provider, struct takings *takings)
+{
+    const struct key prefix = key_entity (TABLE_RECEIPT, provider);
+    struct receipt receipt;
+    struct key at = prefix;
+    for (size_t mark = call->arena->used;
+         rows_next (call->state, prefix, &at) && service_load (call, &at, &receipt_type, &receipt);
+         call->arena->used = mark) {
+        const bool is_imported = receipt.tender == PAY_TENDER_IMPORTED;
+        if (!receipt.correction && !receipt.moved && (!is_imported || (receipt.refund && !receipt.mistake)))
+            takings->by_method -=
+                weigh_method (receipt.refund ? -(int64_t) receipt.amount_minor : (int64_t) receipt.amount_minor,
+                    receipt.currency, receipt.way, is_imported ? PAY_TENDER_CASH : receipt.tender);
+    }
 }
 
 static void add_shifts (struct service_call *call, struct key prefix, struct takings *takings)
@@ -29,6 +55,7 @@ static void add_shifts (struct service_call *call, struct key prefix, struct tak
             takings->is_wrong |=
                 line->amount_minor != line->received_minor - line->refunded_minor - line->reversed_minor;
             takings->balance += weigh (line->amount_minor, shift.currency);
+            takings->by_method += weigh_method (line->amount_minor, shift.currency, line->way, line->tender);
             cash_minor += line->tender == PAY_TENDER_CASH ? line->amount_minor : 0;
         }
         takings->is_wrong |=
@@ -56,11 +83,20 @@ static bool is_comparable (const struct payment *payment, uint64_t since_ms)
     return payment->tender != PAY_TENDER_IMPORTED || payment->refunded_minor == 0;
 }
 
+/* Cluster version 4 gave a card's refund from the till the receipt of a card. */
+static bool has_methods (const struct payment *payment)
+{
+    for (size_t i = 0; i < payment->steps_count; i++)
+        if (payment->steps[i].by_hand && !payment->steps[i].has_tender)
+            return false;
+    return true;
+}
+
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
 {
     const struct key prefix = key_entity (TABLE_PAYMENT_OF, provider);
     struct takings takings = {.since_ms = UINT64_MAX};
-    bool compares = !deleted_has (call->state, provider);
+    bool compares = !deleted_has (call->state, provider), compares_methods = true;
     struct key at = prefix;
     add_shifts (call, key_entity (TABLE_TILL_OPEN, provider), &takings);
     add_shifts (call, key_entity (TABLE_TILL_CLOSED, provider), &takings);
@@ -71,9 +107,16 @@ static void recount_provider (struct service_call *call, struct recount *recount
             continue;
         compares = is_comparable (&payment, takings.since_ms);
         takings.balance -= weigh (brought_in (&payment), payment.currency);
+        compares_methods = compares_methods && has_methods (&payment);
+        if (payment.state == PAY_STATE_AUTHORIZED) /* it has no receipt yet */
+            takings.by_method -= weigh_method (brought_in (&payment), payment.currency, payment.way, payment.tender);
     }
+    if (compares && compares_methods)
+        take_receipts (call, provider, &takings);
     if (takings.is_wrong || (compares && takings.balance != 0))
         recount_drift (recount, "a till differs from its payments", provider);
+    else if (compares && compares_methods && takings.by_method != 0)
+        recount_drift (recount, "a till has other payment methods than its receipts", provider);
 }
 
 void till_recount (struct service_call *call, struct recount *recount)
