@@ -77,6 +77,14 @@ static enum task_end send_registration (struct run *run, const struct maitred_ta
     return made ? mail_deliver (run, task, email, false, &about) : TASK_AGAIN;
 }
 
+/* The site makes up the login of somebody who logs in by address, so it means nothing to them. */
+static const char *account_name (const struct maitred_get_profile_reply *account)
+{
+    return account->login_email[0] == '\0'    ? account->login
+           : account->profile.name[0] != '\0' ? account->profile.name
+                                              : account->login_email;
+}
+
 static enum task_end send_link (struct run *run, const struct maitred_task *task, enum mail_news news, const char *code)
 {
     char link[LINK_SIZE], proof[PROOF_SIZE] = "";
@@ -85,9 +93,15 @@ static enum task_end send_link (struct run *run, const struct maitred_task *task
     if ((news == MAIL_RESET ? maitred_auth_issue_reset (run->client, &request, NULL, &issued)
                             : maitred_auth_issue_confirmation (run->client, &request, NULL, &issued)) != MAITRE_OK)
         return fail (run, news);
+    struct maitred_get_profile_reply *account = NULL;
+    if (maitred_auth_get_profile (
+            run->client, &(struct maitred_get_profile_request){.login = issued->login}, NULL, &account) != MAITRE_OK) {
+        free (issued);
+        return fail (run, news);
+    }
     struct mail_about about = {.news = news,
         .link = link,
-        .login = issued->login,
+        .login = account_name (account),
         .language = issued->language,
         .link_ttl_ms = issued->link_ttl_ms};
     snprintf (link, sizeof link, "%s/%s", run->worker->options.site, news == MAIL_RESET ? "reset" : "account/confirm");
@@ -96,6 +110,7 @@ static enum task_end send_link (struct run *run, const struct maitred_task *task
         made = prove (run, issued->email, proof, &about.registered) && append (run, link, "//", issued->email) &&
                append (run, link, "/", proof);
     enum task_end end = made ? mail_deliver (run, task, issued->email, false, &about) : TASK_AGAIN;
+    free (account);
     free (issued);
     return end;
 }
@@ -139,7 +154,7 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
     if (status != MAITRE_OK)
         return fail (run, news);
     bool is_confirmed = found->confirmed_email[0] != '\0' || found->login_email[0] != '\0';
-    struct mail_about about = {.news = news, .login = found->login, .language = found->profile.language};
+    struct mail_about about = {.news = news, .login = account_name (found), .language = found->profile.language};
     if ((news == MAIL_PASSWORD || news == MAIL_IDENTITY) && found->identity != NULL)
         about.issuer = found->identity->issuer;
     char link[LINK_SIZE];
