@@ -48,6 +48,8 @@
  *   - owners choose what a feed's titles mean; changes of the set-up and check-ins warn
  *   - a waiting customer is asked again when time frees their limit
  *   - a session knows how it began, and a mailed proof of an address works once
+ *   - closures block units and move bookings; a hold is confirmed when paid, and an approved request moves its booking
+ *   - orders name their party; members without access to money; a last seating; lists of those who owe
  *   - the providers that have left a reservation are indexed, and exports have all that erasure removes */
 #define RULES_6 6
 

@@ -562,6 +562,11 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
         return TASK_DONE;
     if (mail_is_about_account (news))
         return mail_account_run (run, task, news);
+    const enum auto_move move = news == MAIL_APPROVED ? auto_move_run (run, &task->about) : AUTO_MOVE_UNWANTED;
+    if (move == AUTO_MOVE_FAILED)
+        return fail (run);
+    if (move == AUTO_MOVE_DONE || (move == AUTO_MOVE_REFUSED && run->worker->options.mail == NULL))
+        return TASK_DONE;
     if (run->worker->options.mail == NULL) {
         run->later_ms = NO_SERVER_WAIT_MS; /* for a worker that has a server */
         return TASK_LATER;

@@ -99,12 +99,18 @@ void mail_hear (struct heard *heard)
     bool books = event->kind == MAITRED_FEED_KIND_RESERVATION, pays = event->receipt > 0;
     bool orders = event->kind == MAITRED_FEED_KIND_ORDER && may_be_order_news (event);
     enum mail_news news = books ? mail_reservation_news (event) : pays ? MAIL_RECEIPT : orders ? MAIL_ORDER : MAIL_NONE;
-    if (heard->worker->options.mail == NULL || event->providers_count == 0)
+    if (event->providers_count == 0)
         return;
+    if (heard->worker->options.mail == NULL) {
+        if (event->auto_move && news == MAIL_APPROVED) /* its task also moves the booking */
+            add (heard, &event->providers[0], news, event->version);
+        return;
+    }
     if (event->alert != 0)
         add (heard, &event->providers[0],
             event->alert == MAITRED_PAYMENT_ALERT_DISPUTED ? MAIL_DISPUTED : MAIL_REFUND_FAILED, 0);
-    if (news != MAIL_NONE && (!event->details_only || event->new_email) && !maitre_id_is_zero (&event->customer)) {
+    if (news != MAIL_NONE && (!event->details_only || event->new_email || event->resend) &&
+        !maitre_id_is_zero (&event->customer)) {
         size_t i = 0; /* a provider of this shard, if there is one, so that its owner sees the task */
         while (i + 1 < event->providers_count && !is_local (heard, &event->providers[i]))
             i++;

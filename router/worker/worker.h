@@ -371,6 +371,12 @@ bool payments_are_on (const struct worker_options *options);
 /* For --check: tries the key, and with run->client the providers' own accounts. run->error describes either result. */
 bool payments_check (struct run *run);
 
+/* ---- auto_move.c */
+
+enum auto_move { AUTO_MOVE_UNWANTED, AUTO_MOVE_DONE, AUTO_MOVE_REFUSED, AUTO_MOVE_FAILED /* for now */ };
+/* For a request that has been approved, before the mail that asks its customer to confirm the move. */
+enum auto_move auto_move_run (struct run *run, const struct maitre_id *request);
+
 /* ---- payments_round.c */
 
 void payments_tick (struct worker *worker, uint64_t now);

@@ -75,7 +75,7 @@ static bool lacks_contact (const struct calls_call *call)
 static void check_order (struct calls_world *world, const struct calls_call *quote, const struct calls_call *call)
 {
     const struct order_place_request *request = call->request;
-    /* Refusals of the id, the contact, the metadata and the address, which the request for a quote does not have. */
+    /* Refusals of the id, the contact, the metadata, the address and the party, which the request for a quote does not have. */
     static const char not_quoted[] =
         "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA BAD_HANDOVER TERMS_CHANGED UPGRADE_PENDING";
     if (quote->reply.status != STATUS_OK) {
@@ -88,7 +88,8 @@ static void check_order (struct calls_world *world, const struct calls_call *quo
         const struct order_reply *placed = decode_reply (world, call);
         if (quoted->has_reason || quoted->total_minor != placed->total_minor)
             calls_fail ("an order differs from its quote", &request->order);
-    } else if (quoted->orderable && !calls_name_in (call->reply.reason, not_quoted) && !lacks_contact (call)) {
+    } else if (quoted->orderable && !calls_name_in (call->reply.reason, not_quoted) && !lacks_contact (call) &&
+               !(request->has_party && calls_name_in (call->reply.reason, "NO_RESERVATION"))) {
         calls_fail ("an order is refused although its quote said orderable", &request->order);
     }
 }

@@ -82,6 +82,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name,
             "imported agreed_total_minor use group_rules party_price unit pay_later replaces venue start_time shifts"))
         return 4;
+    if (calls_name_in (field->name, "party auto_move automatic if_paid when_paid without_money resend"))
+        return 6;
     if (calls_name_in (field->name, "tax_exempt rule resume born"))
         return 3;
     if (strcmp (field->name, "sale_days") == 0)
@@ -118,7 +120,7 @@ enum table calls_hint_table (struct calls_world *world, const char *name)
         enum table table;
     } tables[] = {
         {"offer offers quota id", TABLE_OFFER},
-        {"reservation whole part", TABLE_RESERVATION},
+        {"reservation whole part party", TABLE_RESERVATION},
         {"provider", TABLE_PROVIDER},
         {"photo", TABLE_PHOTO},
         {"order", TABLE_ORDER},

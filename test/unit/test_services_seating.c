@@ -281,6 +281,21 @@ static void test_services_seating__the_default_stay_is_at_least_the_minimum (voi
     assert_ok (book (&alice, found.table.item, NULL));
 }
 
+static void test_services_seating__the_last_party_arrives_before_the_last_orders (void **state)
+{
+    (void) state;
+    struct id table = table_offer (4, 3);
+    assert_ok (change_restaurant ((struct patch_provider_request){.has_opening = true,
+        .opening = {.has_times = true,
+            .times = &(struct opening_time){.from_minute = 1080, .to_minute = 1320},
+            .times_count = 1},
+        .has_seating = true,
+        .seating = {.has_last_seating_minutes = true, .last_seating_minutes = 90}}));
+    assert_ok (book (&alice, party_item (&table, SEVEN + 6, 6, 2), NULL));
+    assert_cannot (book (&alice, party_item (&table, SEVEN + 7, 6, 2), NULL), "SHUT");
+    assert_ok (book (&host, party_item (&table, SEVEN + 7, 6, 2), NULL));
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, restaurant_setup, restaurant_teardown)
@@ -298,6 +313,7 @@ int main (void)
         TEST (test_services_seating__an_early_party_takes_a_table_at_its_price_until_that_is_undone),
         TEST (test_services_seating__a_check_in_does_not_bring_a_later_meal_forward),
         TEST (test_services_seating__the_default_stay_is_at_least_the_minimum),
+        TEST (test_services_seating__the_last_party_arrives_before_the_last_orders),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -351,6 +351,44 @@ static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **st
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_txn__##name, setup, teardown)
 
+static void test_services_txn__a_part_that_returns_keeps_its_agreed_price (void **state)
+{
+    (void) state;
+    struct id part, id = make (RESERVE_MODE_BOOK, &part);
+    const struct reserve_item agreed = {
+        .offer = music, .first = 1, .has_agreed_price_minor = true, .agreed_price_minor = 300};
+    tell (w, o);
+    assert_int_equal (world_move (o, &node, &part, &agreed, 1), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &node, &part), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (world_reservation (w, &id).total_minor, 500);
+    move_to (&id, 2, 2);
+    assert_int_equal (world_reservation (w, &id).total_minor, 800);
+}
+
+static void test_services_txn__two_desks_that_add_at_once_cut_no_list (void **state)
+{
+    (void) state;
+    const struct principal desk = world_principal (300, ROLE_CUSTOMER | ROLE_STAFF);
+    struct id part, id = make (RESERVE_MODE_BOOK, &part), provider = world_reservation (w, &id).providers[0];
+    struct reserve_item days[9], evenings[9];
+    world_member (w, &provider, &desk, MEMBER_ROLE_STAFF);
+    tell (w, o);
+    for (size_t i = 0; i < 9; i++) {
+        days[i] = (struct reserve_item){.offer = hall, .first = 1 + i};
+        evenings[i] = (struct reserve_item){.offer = music, .first = 1 + i};
+    }
+    assert_int_equal (world_move (w, &desk, &id, days, 9), STATUS_OK);
+    assert_int_equal (world_move (o, &node, &part, evenings, 9), STATUS_OK);
+    tell (o, w);
+    const struct reservation whole = world_reservation (w, &id);
+    assert_int_equal (whole.items_count, 16);
+    assert_int_equal (whole.more_items_count, 2);
+    assert_int_equal (whole.more_items[1].first, 9);
+    assert_int_equal (whole.total_minor, 18 * 500);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -365,6 +403,9 @@ int main (void)
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),
         TEST (nobody_waits_for_what_cannot_be_a_part),
+        cmocka_unit_test_setup_teardown (
+            test_services_txn__a_part_that_returns_keeps_its_agreed_price, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_txn__two_desks_that_add_at_once_cut_no_list, setup, teardown),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

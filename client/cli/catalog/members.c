@@ -234,7 +234,9 @@ static int list (struct missing *missing, const char *name)
         const char *job = member->has_job ? codec_enum_name (&staff_job_enum, member->job) : NULL;
         if (job != NULL)
             json_object_set_new (json_array_get (rows, i), "job", json_string (job));
-        grid_add (&grid, job != NULL ? job : role);
+        if (member->without_money)
+            json_object_set_new (json_array_get (rows, i), "without_money", json_true ());
+        grid_addf (&grid, "%s%s", job != NULL ? job : role, member->without_money ? ", without money" : "");
         grid_add (&grid, show_time (&missing->directory, &provider->id, member->since_ms, since));
     }
     for (size_t i = 0; i < reply->invitations_count; i++) {

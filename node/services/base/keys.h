@@ -52,6 +52,7 @@ enum table {
     TABLE_COURIER_ORDER,       /* courier, order               empty */
     TABLE_ORDER_DUE,           /* accept by u64, order         empty; orders that expire unless accepted */
     TABLE_GUEST_ORDER,         /* provider, order              empty; placed without an account */
+    TABLE_PARTY_ORDER,         /* reservation, order           empty */
     TABLE_ORDER_NUMBER = 177,  /* provider, day u32, number u32   the order's id */
     TABLE_ORDER_OPEN,          /* provider, due u64, order     empty; numbered orders that are not finished */
     TABLE_DISH_DAY,            /* offer, day u32               portions taken of the daily stock, u64 */

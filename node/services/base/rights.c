@@ -5,7 +5,7 @@
 
 #define RIGHTS_ALL                                                                                                     \
     (RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_FOR_OTHERS | RIGHT_ORDERS | RIGHT_DELIVER |   \
-        RIGHT_REPORTS | RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER)
+        RIGHT_REPORTS | RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER | RIGHT_MONEY)
 
 /* Who delivers is asked for by role or membership alone: an owner does not claim what a courier is waiting for. */
 static const unsigned rights_of_role[] = {
@@ -78,10 +78,23 @@ static unsigned denied_to_waiters (struct service_call *call, const struct id *i
            (provider.has_waiters_see_guests && !provider.waiters_see_guests ? RIGHT_REGISTER : 0U);
 }
 
+static bool is_about_money (const struct method *method)
+{
+    static const char *const services[] = {"pay.", "invoice.", "till.", "report."};
+    for (size_t i = 0; method != NULL && i < sizeof services / sizeof *services; i++)
+        if (strncmp (method->name, services[i], strlen (services[i])) == 0)
+            return true;
+    return false;
+}
+
 static unsigned rights_of_member (struct service_call *call, const struct member *member)
 {
     maitre_assert (member->role < sizeof rights_of_role / sizeof *rights_of_role);
     unsigned rights = rights_of_role[member->role];
+    if (member->without_money && is_about_money (call->method))
+        return 0;
+    if (member->without_money)
+        rights &= ~(unsigned) (RIGHT_MONEY | RIGHT_REPORTS | RIGHT_CORRECT | RIGHT_ORDERS);
     return !member->has_job                  ? rights
            : member->job == STAFF_JOB_WAITER ? rights & ~denied_to_waiters (call, &member->provider)
                                              : RIGHT_ROOMS;
@@ -106,7 +119,7 @@ static unsigned find_rights (struct service_call *call, const struct id *provide
     rights |= rights_of_roles (call);
     if (exists && stored.has_owner && id_equal (&stored.owner, &caller->id))
         rights |= RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_ORDERS | RIGHT_REPORTS |
-                  RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER;
+                  RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER | RIGHT_MONEY;
     return rights;
 }
 
@@ -124,8 +137,11 @@ bool rights_check_waiter (struct service_call *call, const struct id *provider, 
     if ((rights_of (call, provider) & (RIGHT_BOOKINGS | right)) != RIGHT_BOOKINGS)
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-        right == RIGHT_CORRECT ? "the owner does not let waiters give money back or lower a bill; ask the front desk"
-                               : "the owner does not let waiters use the guest register; ask the front desk",
+        right == RIGHT_CORRECT
+            ? (rights_of (call, provider) & RIGHT_MONEY) == 0
+                  ? "your role does not lower a bill; ask the front desk"
+                  : "the owner does not let waiters give money back or lower a bill; ask the front desk"
+            : "the owner does not let waiters use the guest register; ask the front desk",
         field);
     return false;
 }

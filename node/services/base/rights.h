@@ -11,8 +11,9 @@
  *   kitchen   orders; how much there is, open or paused
  *   courier   claims and delivers orders
  *
- * A job narrows the role staff: a waiter reads no reports, and a housekeeper only looks after the rooms. Where the provider requires
- * a second factor, a membership gives nothing to a user who logged in without one.
+ * A job narrows the role staff: a waiter reads no reports, and a housekeeper only looks after the rooms. A member
+ * `without_money` has no right at all in a call about money. Where the provider requires a second factor,
+ * a membership gives nothing to a user who logged in without one.
  *
  * Operators may all of it everywhere. So may, in part, who could in the first release:
  *   - API keys of the scope all_providers book and order for anybody; with the role staff or courier they do what that role did.
@@ -38,6 +39,7 @@ enum right {
     RIGHT_ROOMS = 256,     /* see which rooms are in use, and mark them as clean or dirty */
     RIGHT_CORRECT = 512,   /* refund, take payments back and lower bills */
     RIGHT_REGISTER = 1024, /* read and change its guest register */
+    RIGHT_MONEY = 2048,    /* see what is paid and due for its bookings */
 };
 
 /* What the caller may do for the provider. */

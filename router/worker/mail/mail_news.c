@@ -79,6 +79,8 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
     bool by_nobody = maitre_id_is_zero (&event->actor), by_guest = maitre_id_equal (&event->actor, &event->customer);
     unsigned previous = event->previous_stage;
     bool is_new = event->version == 1 || (event->seq == 0 && previous == 0);
+    if (event->resend)
+        return event->reservation_stage == MAITRED_RESERVE_STAGE_REQUESTED ? MAIL_REQUESTED : MAIL_BOOKED;
     if (event->new_email)
         return new_email_news (event);
     if (event->same_items || event->details_only || event->with_series)

@@ -168,11 +168,13 @@ void members_add (struct service_call *call, const struct provider *present, con
             .since_ms = call->time_ms,
             .added_by = *by,
             .has_job = wanted->has_job,
-            .job = wanted->job};
+            .job = wanted->job,
+            .has_without_money = wanted->without_money,
+            .without_money = wanted->without_money};
         member->has_by_operator = member->by_operator = call->rules >= RULES_6 && wanted->role == MEMBER_ROLE_OWNER &&
                                                         wanted->has_member && id_equal (by, &call->principal.id) &&
                                                         service_is_operator (call);
-        if (!members_check_job (call, wanted->role, wanted->has_job) ||
+        if (!members_check_job (call, wanted->role, wanted->has_job || wanted->without_money) ||
             !choose (call, wanted->has_login, wanted->login, wanted->has_member, &wanted->member, &member->login,
                 &member->member))
             return;

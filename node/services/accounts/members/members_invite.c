@@ -80,11 +80,14 @@ void members_invite_apply (struct service_call *call)
         .role = request->role,
         .has_job = request->has_job,
         .job = request->job,
+        .has_without_money = request->without_money,
+        .without_money = request->without_money,
         .expires_ms = call->time_ms + INVITATION_TTL_MS,
         .has_maker = true,
         .maker = link_maker_of_caller (call, &request->provider)};
     if (!members_open_provider (call, &request->provider, &provider) ||
-        !members_check_job (call, made.role, made.has_job) || !contact_check_email (call, &made.email, "email"))
+        !members_check_job (call, made.role, made.has_job || made.without_money) ||
+        !contact_check_email (call, &made.email, "email"))
         return;
     struct staff_invitations all = load (call, &request->provider);
     (void) drop (&all, made.email);
@@ -156,8 +159,13 @@ void members_accept_apply (struct service_call *call)
         find (call, &request->provider, &all, NULL, auth_digest (call, request->code));
     if (found == NULL)
         return;
-    struct new_member member = {
-        .has_login = true, .login = login, .role = found->role, .has_job = found->has_job, .job = found->job};
+    struct new_member member = {.has_login = true,
+        .login = login,
+        .role = found->role,
+        .has_job = found->has_job,
+        .job = found->job,
+        .has_without_money = found->without_money,
+        .without_money = found->without_money};
     struct add_members_request add = {.provider = request->provider,
         .members = &member,
         .members_count = 1,

@@ -52,6 +52,17 @@ static bool may_correct (
     return false;
 }
 
+/* False after refusing. */
+static bool may_resend (struct service_call *call, const struct reservation *booked)
+{
+    if (!reserve_has_right (call, booked->items, booked->items_count, RIGHT_BOOKINGS) || booked->has_whole)
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the desk of the booking's first provider sends its confirmation again; ask there", "resend");
+    else if (booked->state != RESERVE_STATE_CONFIRMED && booked->stage != RESERVE_STAGE_REQUESTED)
+        reserve_refuse_state (call, booked);
+    return !call->answered;
+}
+
 void person_update_reservation_apply (struct service_call *call)
 {
     const struct reserve_update_request *request = call->request;
@@ -61,6 +72,7 @@ void person_update_reservation_apply (struct service_call *call)
     struct reserve_part part;
     if (!reserve_open_part (call, &request->reservation, &reservation, &part) ||
         !reserve_has_version (call, &reservation, request->has_version, request->version) ||
+        (request->resend && !may_resend (call, &reservation)) ||
         (request->has_contact && (!may_correct (call, &reservation, &part) || !contact_check (call, &change))))
         return;
     struct id party = contact_metadata_reservation_party (call, &reservation);
@@ -74,7 +86,9 @@ void person_update_reservation_apply (struct service_call *call)
             return;
         contact_guests_store (call, &reservation.reservation, &party, &list);
     }
-    if (contact_correct_reservation (call, &change, &reservation) || metadata.changed || request->has_guests) {
+    call->resends = request->resend;
+    if (contact_correct_reservation (call, &change, &reservation) || metadata.changed || request->has_guests ||
+        request->resend) {
         contact_metadata_commit (call, &metadata);
         reserve_store_update (call, &reservation);
     }

@@ -102,6 +102,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_ORDER_NUMBER] = {1 + ID_SIZE + 4 + 4},
     [TABLE_ORDER_OPEN] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_GUEST_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_PARTY_ORDER] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_DISH_DAY] = {1 + ID_SIZE + 4},
     [TABLE_DISH_POSITION] = {1 + ID_SIZE},
     [TABLE_GUEST_COUNTRIES] = {1 + 2 * ID_SIZE, &guest_list_type, .owners = {FIRST, SECOND}},

@@ -21,7 +21,7 @@ void pay_confirm_hold (struct service_call *call, struct payment *payment)
     if (call->damaged || payment->kind != BILL_KIND_RESERVATION || payment->state != PAY_STATE_AUTHORIZED ||
         payment->has_step || !reserve_load (call, &payment->about, &held))
         return;
-    if (held.pay_later)
+    if (held.pay_later || held.has_accepted_minor)
         reserve_heard_payment (call, &held, &payment->payer);
     else if (payment->confirm)
         confirm (call, &held, &payment->payer);

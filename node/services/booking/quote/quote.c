@@ -90,6 +90,7 @@ static void quote (struct service_call *call, const struct operation *operation,
     bool whole = !exists || reserve_part (trial, &before, RIGHT_BOOKINGS).whole;
     if (!gather_votes (call, trial, operation->prepare))
         return;
+    const uint64_t refunding_minor = exists ? reserve_refunding (trial, id, whole) : 0;
     size_t mark = call->arena->used;
     struct sale_overrides overrides = {.count = 0};
     trial->overrides = call->rules >= RULES_4 ? &overrides : NULL;
@@ -111,6 +112,9 @@ static void quote (struct service_call *call, const struct operation *operation,
         .currency = after.currency,
         .decimals = offer_decimals (after.currency)};
     reply.has_due_minor = reserve_due (trial, &after, whole, &reply.due_minor);
+    reply.has_refund_minor = exists && reply.has_due_minor && call->rules >= RULES_6;
+    if (reply.has_refund_minor)
+        reply.refund_minor = amount_less (reserve_refunding (trial, id, whole), refunding_minor);
     if (!cancels)
         describe_items (trial, &after, whole, &reply);
     if (trial_passed (call, trial))

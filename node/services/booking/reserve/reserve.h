@@ -114,6 +114,14 @@ static inline bool reserve_takes_inventory (const struct reservation *reservatio
            reservation->state == RESERVE_STATE_CONFIRMED;
 }
 
+/* For what is done in the customer's name, and with no other rights than theirs. */
+static inline struct principal reserve_customer_principal (const struct reservation *reservation)
+{
+    return (struct principal){.id = reservation->customer,
+        .kind = reservation->guest ? PRINCIPAL_KIND_GUEST : PRINCIPAL_KIND_USER,
+        .roles = ROLE_CUSTOMER};
+}
+
 /* All its items were a deleted provider's. It stays for the other providers' books, and no call returns or changes it. */
 static inline bool reserve_is_emptied (const struct reservation *reservation)
 {
@@ -225,8 +233,14 @@ struct refusal reserve_unpaid (
 struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole);
 
 /* What is left to pay of the total and the fees: to all providers if `whole` is true, otherwise to the caller's. False
- * when that is not known here, because other shards may have payments for it. */
+ * when the caller may not know it, or other shards may have payments for it. */
 bool reserve_due (struct service_call *call, const struct reservation *reservation, bool whole, uint64_t *due_minor);
+
+/* The refunds that are under way in this shard, from the same providers. */
+uint64_t reserve_refunding (struct service_call *call, const struct id *reservation, bool whole);
+
+/* False after refusing (NOT_PAID): something is due at the caller's providers, for it or for its party's orders. */
+bool reserve_party_has_paid (struct service_call *call, const struct reservation *booked);
 
 /* For a read, before anything else is changed in the stored record: sets due_minor and decimals. */
 void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole);
@@ -247,6 +261,9 @@ void reserve_answers_put (struct reservation *request, uint64_t *stages);
 
 /* After a payment for it or one of its parts: an approved request with pay_later is booked once all deposits are paid. */
 void reserve_heard_payment (struct service_call *call, struct reservation *held, const struct id *actor);
+
+/* reserve.Confirm with when_paid. It answers. */
+void reserve_accept (struct service_call *call, struct reservation *held);
 
 /* After the last approval: true if the request is now stored as a hold, because its customer has to pay or to move a booking. */
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor);
@@ -333,7 +350,9 @@ bool reserve_freed_plan (
 /* ---- a basket: items that someone wants to take */
 
 struct reserve_basket {
-    const struct id *replaces; /* the booking of a request for other dates, or NULL */
+    const struct id *replaces;            /* the booking of a request for other dates, or NULL */
+    const struct reserve_item *withdrawn; /* set before it is opened: those of the booking that is moved */
+    size_t withdrawn_count;
     const struct reserve_item *items;
     size_t count;
     struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];

@@ -70,11 +70,19 @@ static bool deposits_are_paid (struct service_call *call, const struct reservati
     return reserve_customer_has_paid (call, whole);
 }
 
+/* A changed price or a withdrawal needs the customer's consent, of which only the whole knows. */
+static bool waits_for_deposits (const struct service_call *call, const struct reservation *held)
+{
+    if (held->has_accepted_minor)
+        return held->accepted_minor == held->total_minor;
+    return held->pay_later &&
+           ((held->has_whole && call->rules >= RULES_6) || (!joint_has_offer (held) && !held->has_withdrawn));
+}
+
 void reserve_heard_payment (struct service_call *call, struct reservation *held, const struct id *actor)
 {
     struct reservation booked = *held;
-    if (!held->pay_later || held->has_replaces || joint_has_offer (held) || held->has_withdrawn ||
-        held->state != RESERVE_STATE_HELD)
+    if (held->has_replaces || held->state != RESERVE_STATE_HELD || !waits_for_deposits (call, held))
         return;
     if (held->has_whole) {
         reserve_store_update (call, held); /* which tells the whole */
@@ -84,6 +92,25 @@ void reserve_heard_payment (struct service_call *call, struct reservation *held,
             service_damage (call);
         reserve_parts_pass_on (call, &booked);
     }
+}
+
+void reserve_accept (struct service_call *call, struct reservation *held)
+{
+    if (!held->pay_later && reserve_deposit_is_elsewhere (held)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "deposits in other shards confirm only a request with pay_later; pay them, and then confirm", "when_paid");
+        return;
+    }
+    if (deposits_are_paid (call, held)) {
+        reserve_confirm_held (call, held, held);
+        return;
+    }
+    if (!held->has_accepted_minor || held->accepted_minor != held->total_minor) {
+        held->has_accepted_minor = true;
+        held->accepted_minor = held->total_minor;
+        reserve_store_update (call, held);
+    }
+    reserve_answer (call, held);
 }
 
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor)

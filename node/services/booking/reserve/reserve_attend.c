@@ -200,6 +200,11 @@ bool reserve_check_attend (struct service_call *call)
             call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "a booking is reinstated as a whole; leave item out", "item");
         return false;
     }
+    if (request->if_paid && call->method->number != METHOD_NUMBER_RESERVE_CHECK_OUT) {
+        service_refuse_field (
+            call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "only a check-out takes if_paid; leave it out", "if_paid");
+        return false;
+    }
     if (!request->waive_fee || call->method->number == METHOD_NUMBER_RESERVE_NO_SHOW)
         return true;
     service_refuse_field (
@@ -246,6 +251,7 @@ static void attend (struct service_call *call, enum reserve_stage stage)
         return;
     uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
     if (!bring_on (call, &booked, stage, stages) ||
+        (((const struct reserve_attend_request *) call->request)->if_paid && !reserve_party_has_paid (call, &booked)) ||
         (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
         return;
     if (stage == RESERVE_STAGE_CHECKED_IN &&

@@ -60,6 +60,8 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
         return false;
     if (basket->replaces != NULL)
         items = joint_keep_agreed (call, basket->replaces, &basket->customer, items, count);
+    if (basket->withdrawn_count > 0)
+        items = joint_restore_agreed (call, basket, old, items, count);
     basket->items = items;
     basket->count = count;
     reserve_bill_add_remainder (basket->bill, basket->remainder_minor);

@@ -158,6 +158,9 @@ static bool check_request_fields (
     if ((request->pay_later || request->has_replaces) && request->mode != RESERVE_MODE_REQUEST)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
             "pay_later and replaces are for requests; use the mode request, or leave them out", "mode");
+    else if (request->auto_move && !request->has_replaces)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "auto_move is for a request that replaces a booking; add replaces, or leave it out", "auto_move");
     else if (request->has_replaces && service_is_local (call, &request->replaces) &&
              !(reserve_load (call, &request->replaces, &booked) && id_equal (&booked.customer, customer)))
         service_refuse_field (
@@ -232,6 +235,8 @@ void reserve_create_apply (struct service_call *call)
         .pay_later = request->pay_later,
         .has_replaces = request->has_replaces,
         .replaces = request->replaces,
+        .has_auto_move = request->auto_move,
+        .auto_move = request->auto_move,
         .actor = call->principal.id,
         .stage = first_stage (call, request, basket, &shares, &customer),
     };

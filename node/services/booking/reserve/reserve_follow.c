@@ -21,14 +21,17 @@ static bool same_items (const struct reservation_part *a, const struct reservati
     return same;
 }
 
-static void replace_part (
-    struct reservation *whole, struct reservation_part *part, const struct reservation_part *changed)
+static void replace_part (const struct service_call *call, struct reservation *whole, struct reservation_part *part,
+    const struct reservation_part *changed)
 {
     uint64_t attempt = part->attempt;
     size_t rates = reserve_parts_count_rates (whole->rates_count, whole->items_count);
     size_t room = RESERVATION_ITEMS_COUNT_MAX + part->items_count - whole->items_count - joint_items_elsewhere (whole);
     *part = *changed;
     if (part->items_count > room) { /* desks in two shards have added the last items at once; the total has them all */
+        part->has_more_items = call->rules >= RULES_6;
+        part->more_items = part->items + room;
+        part->more_items_count = part->has_more_items ? part->items_count - room : 0;
         part->items_count = part->prices_minor_count = room;
         part->stages_count = amount_min (part->stages_count, room);
         part->freed_count = amount_min (part->freed_count, room);
@@ -64,7 +67,7 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
         return;
     struct reservation_part *part = &whole->parts[at];
     if (same_items (part, changed)) { /* and older news may still come */
-        replace_part (whole, part, changed);
+        replace_part (call, whole, part, changed);
         part->has_version = true;
         part->version = changed->version;
         reserve_put (call, whole);
@@ -78,7 +81,7 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
         reserve_heard_no (call, whole, &news->actor);
         return;
     }
-    replace_part (whole, part, changed);
+    replace_part (call, whole, part, changed);
     if (__builtin_add_overflow (others_minor, part->total_minor, &whole->total_minor))
         whole->total_minor = UINT64_MAX;
     if (asks) {

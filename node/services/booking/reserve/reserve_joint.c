@@ -153,6 +153,37 @@ const struct reserve_item *joint_keep_agreed (struct service_call *call, const s
     return kept;
 }
 
+static bool has_offer (const struct reservation *record, const struct id *offer)
+{
+    for (size_t i = 0; record != NULL && i < record->items_count; i++)
+        if (id_equal (&record->items[i].offer, offer))
+            return true;
+    return false;
+}
+
+const struct reserve_item *joint_restore_agreed (struct service_call *call, const struct reserve_basket *basket,
+    const struct reservation *old, const struct reserve_item *items, size_t count)
+{
+    struct reserve_item *restored = service_clone (call, items, count, 0, sizeof *restored);
+    uint32_t paired = 0;
+    for (size_t i = basket->withdrawn_count; i-- > 0;) {
+        const struct reserve_item *was = &basket->withdrawn[i];
+        if (has_offer (old, &was->offer) || has_offer (call->approved, &was->offer))
+            continue; /* it is back already, or the provider has approved a price since */
+        size_t k = 0;
+        while (k < count &&
+               (reserve_has_item (paired, k) || !can_succeed (was, &items[k]) || was->first != items[k].first ||
+                   reserve_item_count (was) != reserve_item_count (&items[k]) || was->people < items[k].people))
+            k++;
+        paired |= UINT32_C (1) << k;
+        if (k < count && !items[k].has_agreed_price_minor) {
+            restored[k].has_agreed_price_minor = was->has_agreed_price_minor;
+            restored[k].agreed_price_minor = was->agreed_price_minor;
+        }
+    }
+    return restored;
+}
+
 /* ---- answers */
 
 bool joint_put_answer (struct service_call *call, struct reservation *record, struct provider_answer answer)

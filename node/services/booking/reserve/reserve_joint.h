@@ -38,6 +38,10 @@ bool joint_load (
 const struct reserve_item *joint_keep_agreed (struct service_call *call, const struct id *booking,
     const struct id *customer, const struct reserve_item *items, size_t count);
 
+/* Copies the items of a move. Those that a provider has withdrawn, and that return unchanged, get their agreed price. */
+const struct reserve_item *joint_restore_agreed (struct service_call *call, const struct reserve_basket *basket,
+    const struct reservation *old, const struct reserve_item *items, size_t count);
+
 /* Replaces the provider's answer, unless that is as new. Returns whether it did. */
 bool joint_put_answer (struct service_call *call, struct reservation *record, struct provider_answer answer);
 

@@ -233,6 +233,17 @@ static bool limit_hold (struct service_call *call, const struct reservation *old
         end_ms > call->time_ms && end_ms - call->time_ms < limits.most_ms ? end_ms - call->time_ms : limits.most_ms);
 }
 
+/* False after refusing an automatic move that the customer would have to agree to. */
+static bool is_no_dearer (struct service_call *call, const struct reservation *old, const struct reservation *moved)
+{
+    if (!((const struct reserve_move_request *) call->request)->automatic ||
+        moved->total_minor + fee_since (old, moved) <= old->total_minor)
+        return true;
+    service_refuse_field (call, STATUS_ABORTED, "PRICE_CHANGED",
+        "this move costs more than the booking does now; let the customer confirm it", "automatic");
+    return false;
+}
+
 static void move (struct service_call *call)
 {
     const struct reserve_move_request *request = call->request;
@@ -254,6 +265,8 @@ static void move (struct service_call *call)
     basket->customer = old.customer;
     basket->promotion_code = request->promotion_code;
     basket->promotion_offer = request->items[0].offer;
+    basket->withdrawn = old.withdrawn;
+    basket->withdrawn_count = old.withdrawn_count;
     if (!gather (call, &old, &part, &items, &count) ||
         !reserve_parts_open_move (call, &old, part.whole, items, count, &shares) ||
         !reserve_basket_open (call, shares.items, shares.count, &old, basket))
@@ -281,7 +294,7 @@ static void move (struct service_call *call)
     if ((request->has_unit && !reserve_units_check_choice (call, &moved)) ||
         (!PLANTED (UNCHECKED_MOVE) && !reserve_units_check (call, &moved)))
         return;
-    if (!reserve_can_be_paid (call, &moved) ||
+    if (!reserve_can_be_paid (call, &moved) || !is_no_dearer (call, &old, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !(request->as_if_paid && call->is_trial) &&
             !reserve_move_is_paid (call, &moved, basket)))
         return;
@@ -321,12 +334,21 @@ static void move_with_room (struct service_call *call)
 void reserve_move_apply (struct service_call *call)
 {
     const struct reserve_move_request *request = call->request;
+    const struct principal caller = call->principal;
     size_t mark = call->arena->used;
     struct reservation old;
-    const struct id whole =
-        reserve_load (call, &request->reservation, &old) && old.has_whole ? old.whole : request->reservation;
+    const bool exists = reserve_load (call, &request->reservation, &old);
+    const struct id whole = exists && old.has_whole ? old.whole : request->reservation;
+    if (request->automatic && !service_is_operator (call)) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
+            "only operators and maitre-worker move a booking automatically; leave automatic out", "automatic");
+        return;
+    }
+    if (request->automatic && exists)
+        call->principal = reserve_customer_principal (&old);
     call->arena->used = mark;
     reserve_change_request_run (call,
         &(struct change_request_move){whole, request->reservation, request->items, request->items_count},
         move_with_room);
+    call->principal = caller;
 }

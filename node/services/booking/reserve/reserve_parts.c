@@ -424,6 +424,11 @@ void reserve_parts_show (struct service_call *call, struct reservation *reservat
             reservation->hours[reservation->hours_count++] =
                 (struct sold_hours){count + part->hours[k].item, part->hours[k].day_period};
         reservation->has_hours = reservation->hours_count > 0;
+        reservation->more_items = service_clone (
+            call, reservation->more_items, reservation->more_items_count, part->more_items_count, sizeof *items);
+        for (size_t k = 0; k < part->more_items_count; k++)
+            reservation->more_items[reservation->more_items_count++] = part->more_items[k];
+        reservation->has_more_items = reservation->more_items_count > 0;
         count += part->items_count;
     }
     reservation->items = items;

@@ -200,6 +200,18 @@ static void show_whole (struct service_call *call, const struct listing *list, s
     }
 }
 
+static bool is_owing (struct service_call *call, const struct reservation *shown)
+{
+    bool has_begun = shown->state == RESERVE_STATE_CANCELLED;
+    for (size_t i = 0; shown->state == RESERVE_STATE_CONFIRMED && i < shown->items_count && !has_begun; i++) {
+        struct offer_head head;
+        has_begun = offer_head_load (call, &shown->items[i].offer, &head) &&
+                    (shown->stage != RESERVE_STAGE_CONFIRMED || calendar_bucket_s (&head) == 0 ||
+                        shown->items[i].first <= calendar_bucket (call, &head, call->time_ms));
+    }
+    return has_begun && shown->has_due_minor && shown->due_minor > 0;
+}
+
 static enum service_row list_row (struct service_call *call, void *argument, const struct id *id)
 {
     struct listing *list = argument;
@@ -232,7 +244,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     }
     if (request->has_stage && row->stage != request->stage)
         return SERVICE_ROW_SKIPPED; /* of the caller's part */
-    if (!reserve_find_fits (call, &list->find, row))
+    if ((request->owing && !is_owing (call, row)) || !reserve_find_fits (call, &list->find, row))
         return SERVICE_ROW_SKIPPED;
     reserve_show_row (call, row);
     if (!service_page_room (list->page, list->reply.reservations_count, call->arena->used - before))

@@ -82,7 +82,7 @@ bool reserve_book_held (
     maitre_assert (confirmed->prices_minor_count == confirmed->items_count);
     hold_remove (call, held);
     maitre_assert (held->state == RESERVE_STATE_HELD);
-    confirmed->has_hold_expires_ms = false;
+    confirmed->has_hold_expires_ms = confirmed->has_accepted_minor = false;
     reserve_enter (call, confirmed, RESERVE_STATE_CONFIRMED, actor);
     reserve_store (call, confirmed);
     reserve_parts_leave (call, held, confirmed);
@@ -117,8 +117,8 @@ void reserve_confirm_prepare (struct service_call *call, struct services_prepare
     const struct reserve_confirm_request *request = call->request;
     struct reservation held;
     (void) logged_body;
-    if (!reserve_load (call, &request->reservation, &held) || !held.has_parts || held.state != RESERVE_STATE_HELD ||
-        !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
+    if (request->when_paid || !reserve_load (call, &request->reservation, &held) || !held.has_parts ||
+        held.state != RESERVE_STATE_HELD || !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
         !(request->has_items ? reserve_parts_within (&held, request->items, request->items_count)
                              : reserve_deposit_is_elsewhere (&held)))
         return;
@@ -172,6 +172,14 @@ void reserve_confirm_apply (struct service_call *call)
     if (held.has_replaces) {
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "CHANGE_REQUEST",
             "this holds other dates for an existing booking; move that booking to them", "reservation");
+        return;
+    }
+    if (request->when_paid) {
+        if (request->has_items)
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+                "when_paid accepts the whole hold; leave the items out", "items");
+        else
+            reserve_accept (call, &held);
         return;
     }
     if (request->has_items && held.has_parts) {

@@ -20,8 +20,10 @@
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
-/* All parts together have no more items, and no more freed items, than the schema allows each of them. */
-#define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
+/* All parts together have no more items, and no more freed items, than the schema allows each of them. A part with
+ * more_items has no lines, which take more room, and the whole's are only in replies. */
+#define IMPOSSIBLE_ITEMS                                                                                               \
+    (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX + 2 * RESERVATION_MORE_ITEMS_COUNT_MAX)
 /* The line of an item, which is the longest, has neither the two times, number, sum and tip of a charge nor the rule
  * of a tax. With an agreed price, it has no party_minor. */
 #define IMPOSSIBLE_LINE_BYTES                                                                                          \
@@ -92,11 +94,13 @@ static void publish (struct service_call *call, const struct reservation *before
         call->follower != NULL && id_equal (call->follower, &reservation->reservation);
     if (reservation->updates != before->updates) {
         event.has_details_only = event.details_only = true;
+        event.has_resend = event.resend = call->resends;
         event.reservation_stage = reservation->stage;
         event.actor = call->principal.id;
     }
     if (reservation->version > 1 && !call->damaged)
         reserve_event_compare (before, reservation, &event);
+    event.has_auto_move = event.auto_move = reservation->auto_move;
     event.has_joined = joint_find_joined (call, before, reservation, &event.joined);
     if (call->series != NULL ||
         reserve_units_chosen_name (call, &reservation->reservation).len > 0) /* later dates, or the unit, may differ */

@@ -68,6 +68,25 @@ struct txn_news txn_news_of (const struct reservation *reservation, const struct
     return news;
 }
 
+static void act_as_customer (const struct reservation *whole, struct txn_prepare_request *common)
+{
+    const struct principal customer = reserve_customer_principal (whole);
+    common->actor = actor_of (&customer);
+}
+
+static void read_move (struct service_call *call, const struct reservation *whole, struct txn_prepare_request *common)
+{
+    const struct reserve_move_request *request = call->request;
+    if (request->automatic)
+        act_as_customer (whole, common);
+    for (size_t i = 0; i < whole->withdrawn_count && services_rules (call->state) >= RULES_6; i++)
+        common->has_withdrawn = common->has_withdrawn || whole->withdrawn[i].has_agreed_price_minor;
+    if (!common->has_withdrawn)
+        return;
+    common->withdrawn = whole->withdrawn;
+    common->withdrawn_count = whole->withdrawn_count;
+}
+
 /* As its customer would ask for it now. */
 static bool read_try (struct service_call *call, struct txn_prepare_request *common, struct reservation *whole,
     struct reserve_item **items, size_t *count)
@@ -76,9 +95,7 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
     struct key key = key_entity (TABLE_RESERVATION, &request->reservation);
     if (!service_load (call, &key, &reservation_type, whole) || !whole->has_wanted)
         return false;
-    common->actor = (struct actor){.principal = whole->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    if (whole->guest)
-        common->actor.kind = PRINCIPAL_KIND_GUEST;
+    act_as_customer (whole, common);
     common->customer = whole->customer;
     common->hold = common->has_answer_ms = true;
     common->answer_ms = WAITING_ANSWER_MS;
@@ -147,6 +164,8 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
     common->hold = whole->state == RESERVE_STATE_HELD;
     common->has_pay_later = common->pay_later = common->hold && whole->pay_later;
     common->has_confirms = common->confirms = call->method->number == METHOD_NUMBER_RESERVE_CONFIRM;
+    if (call->method->request == &reserve_move_request_type)
+        read_move (call, whole, common);
     if (*count == 0)
         *count = reserve_deposit_all_items (call, whole, items);
     return true;

@@ -234,6 +234,8 @@ static void prepare (struct service_call *call)
     basket->asks = request->has_asks && request->asks;
     basket->customer = request->customer;
     basket->replaces = request->has_replaces && basket->asks ? &request->replaces : NULL;
+    basket->withdrawn = request->withdrawn;
+    basket->withdrawn_count = request->withdrawn_count;
     if (waited.stage == RESERVE_STAGE_WAITING) {
         basket->waited = &waited;
         present = (struct reservation){0};

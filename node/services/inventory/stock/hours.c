@@ -241,6 +241,8 @@ void hours_open (struct service_call *call, const struct offer_head *head, struc
     hours->until_closing = follows && !is_table;
     if (hours->until_closing)
         provider->opening.last_orders_minutes = 0;
+    else if (is_table && provider->seating.has_last_seating_minutes)
+        provider->opening.last_orders_minutes = provider->seating.last_seating_minutes;
     hours->bucket_s = calendar_bucket_s (head);
     hours->phase_s = calendar_phase_s (head);
     hours->includes_last_orders = is_table;

@@ -50,6 +50,8 @@ static bool may_list (struct service_call *call, struct listing *list)
 static struct key choose_index (const struct listing *list)
 {
     const struct order_list_request *request = list->request;
+    if (request->has_party)
+        return key_entity (TABLE_PARTY_ORDER, &request->party);
     if (list->customer != NULL)
         return key_entity (TABLE_CUSTOMER_ORDER, list->customer);
     if (request->has_courier)
@@ -91,6 +93,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         return SERVICE_ROW_SKIPPED;
     order_add_allergens (call, row);
     order_show_due (call, row);
+    if (list->request->owing && (row->due_minor == 0 || row->state == ORDER_STATE_PLACED))
+        return SERVICE_ROW_SKIPPED;
     if (!service_page_room (&list->page, count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     list->reply.orders_count++;

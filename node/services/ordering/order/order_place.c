@@ -5,10 +5,13 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
 #include "node/services/ordering/address/address.h"
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
+
+#define PARTY_ORDERS_MAX 64
 
 static bool check_header (struct service_call *call, const struct order_place_request *request)
 {
@@ -48,6 +51,28 @@ static bool check_header (struct service_call *call, const struct order_place_re
     }
     maitre_assert (!call->answered);
     return true;
+}
+
+/* False after refusing. */
+static bool check_party (struct service_call *call, const struct order_place_request *request)
+{
+    const size_t mark = call->arena->used;
+    struct reservation party;
+    size_t orders = 0;
+    const bool is_there = rights_may (call, &request->provider, RIGHT_BOOKINGS) &&
+                          reserve_load (call, &request->party, &party) && party.state == RESERVE_STATE_CONFIRMED &&
+                          reserve_items_at (call, &party, &request->provider) != 0;
+    call->arena->used = mark;
+    for (struct key at = {.len = 0};
+         is_there && rows_next (call->state, key_entity (TABLE_PARTY_ORDER, &request->party), &at);)
+        orders++;
+    if (!is_there)
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
+            "there is no such confirmed reservation at a provider of yours; check the id", "party");
+    else if (orders == PARTY_ORDERS_MAX)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "a party has at most 64 orders; add the dishes to one of them", "party");
+    return !call->answered;
 }
 
 /* The fee for bringing it there. False after refusing, also when the customer was shown another one. */
@@ -124,6 +149,10 @@ static void put_order (struct service_call *call, struct order *order)
     order_due_add (call, order);
     service_mark (call, &customer);
     service_mark (call, &provider);
+    if (order->has_party) {
+        struct key party = key_pair (TABLE_PARTY_ORDER, &order->party, &order->order);
+        service_mark (call, &party);
+    }
 }
 
 static void place (struct service_call *call)
@@ -131,6 +160,7 @@ static void place (struct service_call *call)
     const struct order_place_request *request = call->request;
     struct order_kitchen kitchen;
     if (!rights_may_buy (call) || !check_header (call, request) ||
+        (request->has_party && !check_party (call, request)) ||
         !order_kitchen_load (call, &request->provider, &kitchen) ||
         !order_guest_may_have (call, &kitchen.provider, request->lines, request->lines_count))
         return;
@@ -156,6 +186,8 @@ static void place (struct service_call *call)
         .note = request->note,
         .actor = call->principal.id,
         .keeps_stock = true,
+        .has_party = request->has_party,
+        .party = request->party,
         .has_promised_ms = timing.has_promise,
         .promised_ms = timing.promised_ms,
         .has_wanted_ms = request->has_wanted_ms,

@@ -58,6 +58,10 @@ static void name_rows (struct recount *recount, const struct order *order)
         struct key use = promotion_use_key (&order->promotion, &order->order);
         recount_index (recount, &use);
     }
+    if (order->has_party) {
+        struct key party = key_pair (TABLE_PARTY_ORDER, &order->party, &order->order);
+        recount_index (recount, &party);
+    }
     if (order->has_courier) {
         struct key courier = key_pair (TABLE_COURIER_ORDER, &order->courier, &order->order);
         recount_index (recount, &courier);
@@ -110,6 +114,7 @@ void order_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_ORDER_NUMBER);
     recount_index_table (recount, TABLE_ORDER_OPEN);
     recount_index_table (recount, TABLE_GUEST_ORDER);
+    recount_index_table (recount, TABLE_PARTY_ORDER);
     recount_index_table (recount, TABLE_ORDER_TIME);
     recount_index_table (recount, TABLE_COURIER_ORDER);
     recount_index_table (recount, TABLE_ORDER_DUE);
