@@ -181,6 +181,16 @@ static void close_or_block (struct resort *resort, enum resort_offer offer, stru
     else if (ends)
         (void) send (resort, METHOD_NUMBER_UNITS_UNBLOCK,
             &(struct units_unblock_request){.offer = item.offer, .unit = unit, .bucket = item.first});
+    else if (draw (resort, 2) == 0)
+        (void) send (resort, METHOD_NUMBER_CATALOG_CLOSE,
+            &(struct closure_request){.provider = resort->provider,
+                .starts_ms = starts_ms,
+                .ends_ms = starts_ms + HOUR_MS,
+                .has_units = true,
+                .units = (struct bytes[]){unit},
+                .units_count = 1,
+                .has_move = true,
+                .move = draw (resort, 2) == 0});
     else
         (void) send (resort, METHOD_NUMBER_UNITS_BLOCK,
             &(struct units_block_request){

@@ -9,10 +9,13 @@
 #define PERIOD_HELP                                                                                                    \
     "FROM and UNTIL are dates or times in the provider's time zone. A date includes\n"                                 \
     "its whole day. Without UNTIL, the period ends with the day of FROM.\n\n"                                          \
-    "  --offers A,B   only these (default: all except rooms and dishes)\n"
+    "  --offers A,B   only these (default: all except rooms and dishes)\n"                                             \
+    "  --all-offers   the whole business, rooms included\n"
 
 static const char close_usage[] = "maitre catalog close PROVIDER FROM [UNTIL] [options]\n\n"
                                   "Closes offers for a period, and cancels their bookings without a fee.\n" PERIOD_HELP
+                                  "  --units A,B    only these rooms, tables or courts, which are blocked\n"
+                                  "  --move         first give bookings a free unit of an offer that is as good\n"
                                   "  --reason TEXT  what customers are told\n"
                                   "  --dry-run      only list the bookings in the period\n"
                                   "  --yes          needed if there are bookings in the period\n\n"
@@ -131,13 +134,17 @@ static int run (struct cli *cli, enum action action, const char *usage)
     int code = CLI_USAGE;
     const char *offers = cli_take (cli, "--offers", &bad);
     const char *reason = action != ACTION_REOPEN ? cli_take (cli, "--reason", &bad) : NULL;
+    const char *units = action != ACTION_REOPEN ? cli_take (cli, "--units", &bad) : NULL;
+    const char *move = action != ACTION_REOPEN && cli_take_flag (cli, "--move") ? "true" : NULL;
+    const char *all_offers = cli_take_flag (cli, "--all-offers") ? "true" : NULL;
     if (cli->help || bad || cli->argc < 2 || cli->argc > 3) {
         fputs (usage, cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;
     }
     json_t *request = json_object ();
     bool valid = set_field (request, "provider", cli->argv[0]) && set_field (request, "offers", offers) &&
-                 set_field (request, "reason", reason);
+                 set_field (request, "reason", reason) && set_field (request, "units", units) &&
+                 set_field (request, "move", move) && set_field (request, "all_offers", all_offers);
     struct maitre *client = valid ? cli_client (cli, 16, &code) : NULL;
     if (client != NULL) {
         struct directory directory;

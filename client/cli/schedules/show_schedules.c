@@ -116,7 +116,9 @@ static void add_booking (const struct table *table, const void *row)
     grid_add (table->grid, directory_name (table->directory, &booking->offer, digits));
     add_text (table->grid, booking->guest);
     add_text (table->grid, booking->reference);
-    grid_add (table->grid, codec_enum_name (&closure_outcome_enum, booking->outcome));
+    grid_addf (table->grid, "%s%s%.*s", codec_enum_name (&closure_outcome_enum, booking->outcome),
+        booking->has_moved_to ? " to " : "", (int) booking->moved_to.len,
+        booking->has_moved_to ? (const char *) booking->moved_to.data : "");
 }
 
 static void add_customer (const struct table *table, const void *row)
@@ -222,6 +224,11 @@ bool show_schedules (
             continue;
         fputs ("the closure includes: ", stdout);
         text_print_line (stdout, directory_name (directory, &offer, digits));
+    }
+    const json_t *still_open = json_object_get (reply, "still_open");
+    for (size_t i = 0; i < json_array_size (still_open); i++) {
+        fputs ("not closed for the whole period: ", stdout);
+        text_print_line (stdout, json_string_value (json_array_get (still_open, i)));
     }
     if (number_of (reply, "remaining") > 0)
         printf ("further bookings to cancel or shorten: %llu\n", (unsigned long long) number_of (reply, "remaining"));

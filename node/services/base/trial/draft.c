@@ -156,10 +156,15 @@ struct service_call *draft_begin (struct service_call *call)
     return draft;
 }
 
-bool draft_has_room (struct service_call *draft)
+bool draft_is_full (const struct service_call *draft)
 {
     const struct draft *self = draft->state->context;
-    if (self->count < ROWS_MAX * 3 / 4 && self->memory.used < BYTES_MAX * 3 / 4 && meter.used < self->work_end)
+    return self->count >= ROWS_MAX * 3 / 4 || self->memory.used >= BYTES_MAX * 3 / 4 || meter.used >= self->work_end;
+}
+
+bool draft_has_room (struct service_call *draft)
+{
+    if (!draft_is_full (draft))
         return true;
     service_refuse (draft, STATUS_INVALID_ARGUMENT, "TOO_MANY",
         "this is too much to change at once; make it in several steps", NULL);

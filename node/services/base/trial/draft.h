@@ -13,7 +13,10 @@
 
 struct service_call *draft_begin (struct service_call *call);
 
-/* False after refusing the draft (TOO_MANY), because it may have no room for another command. */
+/* Whether it may have no room for another command. */
+bool draft_is_full (const struct service_call *draft);
+
+/* False after refusing a full draft (TOO_MANY). */
 bool draft_has_room (struct service_call *draft);
 
 /* Gives `call` the draft's answer, if it has one. Unless that is a refusal or `call` is a read, it writes the rows too. */

@@ -4,6 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/base/trial/draft.h"
+#include "node/services/booking/closure/closure_move.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_parts.h"
@@ -31,6 +32,8 @@ struct closing {
     struct id series[CHANGED_MAX]; /* of each changed booking; zero: none */
     size_t offers_count, count, changed;
     struct affected affected[SERVICE_PAGE_SCANNED_MAX];
+    struct closure_scope scope;
+    bool is_preview;
     struct closure_reply reply;
 };
 
@@ -49,9 +52,9 @@ static enum service_row add_offer (struct service_call *call, void *argument, co
     struct closing *closing = argument;
     const struct closure_request *request = closing->request;
     struct offer_head head = offer_head_of (call, id);
-    bool wanted = request->has_offers
-                      ? is_among (request->offers, request->offers_count, id)
-                      : head.kind != OFFER_KIND_ROOM && head.kind != OFFER_KIND_DISH && head.kind != OFFER_KIND_QUOTA;
+    bool wanted = request->has_offers ? is_among (request->offers, request->offers_count, id)
+                                      : (head.kind != OFFER_KIND_ROOM || request->all_offers) &&
+                                            head.kind != OFFER_KIND_DISH && head.kind != OFFER_KIND_QUOTA;
     if (!wanted || calendar_bucket_s (&head) == 0)
         return SERVICE_ROW_SKIPPED;
     if (closing->offers_count == OFFERS_MAX)
@@ -157,16 +160,22 @@ static bool change_offers (struct service_call *call, const struct closing *clos
 }
 
 /* False after refusing. */
-static bool open_offers (struct service_call *call, struct closing *closing)
+static bool check_period (struct service_call *call, const struct closure_request *request)
 {
-    const struct closure_request *request = closing->request;
-    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &request->provider);
     if (request->starts_ms >= request->ends_ms || request->ends_ms - request->starts_ms > 366 * DAY_MS ||
         request->ends_ms / DAY_MS >= DAY_NUMBER_MAX)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
             "a closure must end after it begins, within 366 days; correct it", "ends_ms");
-    else if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, add_offer, closing).len > 0 ||
-             !add_dependents (call, closing))
+    return !call->answered;
+}
+
+/* False after refusing. */
+static bool open_offers (struct service_call *call, struct closing *closing)
+{
+    const struct closure_request *request = closing->request;
+    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &request->provider);
+    if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, add_offer, closing).len > 0 ||
+        !add_dependents (call, closing))
         service_refuse_field (
             call, STATUS_INVALID_ARGUMENT, "TOO_MANY", "at most 64 offers are closed at once; name fewer", "offers");
     bool missing = closing->offers_count == 0;
@@ -220,13 +229,32 @@ static bool keeps_closed_hours (struct service_call *call, const struct closing 
     return false;
 }
 
+/* Whether all stays of the item have units of offers that stay open. */
+static bool has_moved_out (struct service_call *call, const struct closing *closing, const struct id *reservation,
+    const struct reserve_item *item)
+{
+    const size_t mark = call->arena->used;
+    struct unit_booking booking;
+    size_t stays = 0, closed = 0;
+    units_booking_load (call, reservation, &booking);
+    for (const struct unit_stay *stay = booking.stays; stay != NULL && stay < booking.stays + booking.stays_count;
+         stay++)
+        if (id_equal (&stay->offer, &item->offer) && stay->begin < reserve_item_end (item) && item->first < stay->end) {
+            stays++;
+            closed += is_among (closing->offers, closing->offers_count, &units_place_of (stay)->offer);
+        }
+    call->arena->used = mark;
+    return stays > 0 && closed == 0;
+}
+
 /* When the item begins; UINT64_MAX if the closure does not concern it. */
 static uint64_t start_within (
     struct service_call *call, const struct closing *closing, const struct reservation *booked, size_t i)
 {
     const struct reserve_item *item = &booked->items[i];
     if (booked->state > RESERVE_STATE_CONFIRMED || reserve_stage_is_over (reserve_item_stage (booked, i)) ||
-        !(is_among (closing->offers, closing->offers_count, &item->offer) ||
+        !((is_among (closing->offers, closing->offers_count, &item->offer) &&
+              !(closing->request->move && has_moved_out (call, closing, &booked->reservation, item))) ||
             borrows_unit (call, closing, &booked->reservation, item)))
         return UINT64_MAX;
     struct offer_head head = offer_head_of (call, &item->offer);
@@ -312,72 +340,102 @@ static void plan_booking (struct service_call *call, const struct closing *closi
                                            : CLOSURE_OUTCOME_CANCELLED;
 }
 
-static struct services_reply give_up (
-    struct service_call *call, const struct reservation *booked, const struct reserve_move_request *rest)
+/* Moves the stays that fit elsewhere. Returns the position of the first of them, or SIZE_MAX. */
+static size_t move_stays (struct service_call *call, const struct closing *closing, const struct id *reservation)
 {
-    if (rest->items_count > 0)
-        return draft_run (call, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, rest);
-    if (booked->state == RESERVE_STATE_HELD)
-        return draft_run (call, METHOD_NUMBER_RESERVE_RELEASE, reserve_release_apply,
-            &(struct reserve_release_request){.reservation = booked->reservation});
-    return draft_run (call, METHOD_NUMBER_RESERVE_CANCEL, reserve_cancel_apply,
-        &(struct reserve_cancel_request){.reservation = booked->reservation, .has_waive_fee = true, .waive_fee = true});
+    struct unit_booking booking;
+    size_t first = SIZE_MAX;
+    units_booking_load (call, reservation, &booking);
+    for (size_t i = 0; i < booking.stays_count; i++) {
+        if (!closure_has_stay (call, &closing->scope, &booking.stays[i]))
+            continue;
+        if (!closure_move_stay (call, &closing->scope, reservation, i))
+            break;
+        first = amount_min (first, (size_t) (units_join_lead (&booking, &booking.stays[i]) - booking.stays));
+        units_booking_load (call, reservation, &booking); /* joined tables may have gone */
+    }
+    return first;
 }
 
+/* `call` is a draft in the preview of a request that moves bookings. */
 static void close_booking (struct service_call *call, struct closing *closing, const struct id *id)
 {
     struct closure_reply *reply = &closing->reply;
     struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
-    struct reserve_move_request rest = {.reservation = *id, .items = items, .has_waive_fee = true, .waive_fee = true};
-    struct closure_booking row = {0};
+    struct reserve_move_request rest = {.items = items};
+    struct closure_booking row = {0}, after = {0};
     struct reservation booked;
-    size_t mark = call->arena->used;
+    size_t mark = call->arena->used, moved = SIZE_MAX;
     if (!reserve_load (call, id, &booked))
         return;
     plan_booking (call, closing, &booked, &row, &rest);
     call->follower = booked.has_series && is_among (closing->series, closing->changed, &booked.series) ? id : NULL;
     bool is_listed =
         reply->bookings_count < CLOSURE_REPLY_BOOKINGS_COUNT_MAX && row.count > 0; /* a hold may have expired */
-    if (row.count > 0 && row.outcome != CLOSURE_OUTCOME_KEPT) {
-        if (call->index > 0 ? closing->changed == CHANGED_MAX : !is_listed) {
-            reply->remaining++;
-            is_listed = false;
-        } else if (call->index > 0 && give_up (call, &booked, &rest).status != STATUS_OK) {
+    const bool is_later = closing->is_preview ? !is_listed || (closing->request->move && draft_is_full (call))
+                                              : closing->changed == CHANGED_MAX;
+    if (row.count > 0 && closing->request->move && !is_later)
+        moved = move_stays (call, closing, id);
+    if (moved != SIZE_MAX) {
+        rest.items_count = 0;
+        plan_booking (call, closing, &booked, &after, &rest);
+        row.outcome = after.count > 0 ? after.outcome : CLOSURE_OUTCOME_MOVED;
+    }
+    if (row.count > 0 && is_later && (row.outcome != CLOSURE_OUTCOME_KEPT || closing->request->move)) {
+        reply->remaining++;
+        is_listed = false;
+        row.outcome = 0;
+    } else if (row.count > 0 && row.outcome != CLOSURE_OUTCOME_KEPT && !closing->is_preview) {
+        if (row.outcome == CLOSURE_OUTCOME_MOVED ||
+            closure_give_up (call, closing->request, &booked, rest.items, rest.items_count).status == STATUS_OK)
+            closing->series[closing->changed++] =
+                row.outcome == CLOSURE_OUTCOME_MOVED ? (struct id){{0}} : booked.series;
+        else
             row.outcome = CLOSURE_OUTCOME_KEPT;
-        } else if (call->index > 0) {
-            closing->series[closing->changed++] = booked.series;
-        }
     }
     reply->kept += row.outcome == CLOSURE_OUTCOME_KEPT;
     call->arena->used = mark;
-    if (!is_listed)
-        return;
-    row.guest = reserve_guest_name (call, id, &closing->request->provider);
-    row.has_guest = row.guest.len > 0;
-    row.reference = reserve_reference (call, id);
-    reply->bookings[reply->bookings_count++] = row;
+    if (row.outcome == CLOSURE_OUTCOME_MOVED)
+        closure_report_move (call, &row, moved);
+    if (is_listed)
+        closure_add_row (call, &closing->request->provider, row, reply);
 }
 
 void closure_close (struct service_call *call)
 {
-    struct closing *closing = service_zero (call, sizeof *closing);
-    const struct closure_request *request = closing->request = call->request;
-    if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) || !open_offers (call, closing))
+    const struct closure_request *request = call->request;
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) || !check_period (call, request))
         return;
-    closing->zone = days_zone (call, &request->provider);
+    if (request->has_units) {
+        closure_close_units (call);
+        return;
+    }
+    struct closing *closing = service_zero (call, sizeof *closing);
+    closing->request = closing->scope.request = request;
+    closing->is_preview = call->index == 0;
+    if (!open_offers (call, closing))
+        return;
+    closing->zone = closing->scope.zone = days_zone (call, &request->provider);
+    closing->scope.offers = closing->offers;
+    closing->scope.offers_count = closing->offers_count;
     if (!request->reopen && !find_affected (call, closing))
         return;
-    if (!request->reopen && call->index > 0 && !reserve_parts_are_decided (call, is_closed, closing))
+    if (!request->reopen && !closing->is_preview && !reserve_parts_are_decided (call, is_closed, closing))
         return;
-    if (request->only_if_empty && closing->count > 0 && call->index > 0) {
+    if (request->only_if_empty && closing->count > 0 && !closing->is_preview) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "IN_USE",
             "there is a booking in this period now; preview the closure again", NULL);
         return;
     }
-    if (call->index > 0)
+    if (!closing->is_preview)
         (void) change_offers (call, closing, true);
+    closure_find_candidates (call, &closing->scope);
     closing->reply.bookings = service_alloc (call, CLOSURE_REPLY_BOOKINGS_COUNT_MAX * sizeof *closing->reply.bookings);
-    for (size_t i = 0; i < closing->count && !call->damaged; i++)
-        close_booking (call, closing, &closing->affected[i].reservation);
-    service_reply_ok (call, &closure_reply_type, &closing->reply);
+    struct service_call *acting = closing->is_preview && request->move ? draft_begin (call) : call;
+    for (size_t i = 0; i < closing->count && !acting->damaged; i++)
+        close_booking (acting, closing, &closing->affected[i].reservation);
+    if (acting->damaged)
+        service_damage (call);
+    else
+        service_reply_ok (call, &closure_reply_type, &closing->reply);
 }
