@@ -5,7 +5,7 @@
  */
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/shard/shard_internal.h"
-#include "test/sim/nodes/history.h"
+#include "test/sim/nodes/lasting.h"
 
 #define SLACK_MS 250
 #define ESTIMATE_MS 1250 /* by which a node may overestimate the other clocks */
@@ -47,7 +47,8 @@ void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uin
         return;
     uint64_t expected_ms = before.log_time_ms + now_ms - before.clock_ms + now.slept_ms - before.slept_ms;
     uint64_t slack_ms = SLACK_MS + (now_ms - sim_min (now_ms, before.anchor_ms)) / 4;
-    bool may_step = (os.frozen_ms + os.suspended_ms != 0 || sim_has (SIM_CLOCK | SIM_CLOCKS)) &&
+    const bool had_wrong_clock = sim_has (SIM_CLOCK | SIM_CLOCKS) || lasting.clock_wrong_since_us != 0;
+    bool may_step = (os.frozen_ms + os.suspended_ms != 0 || had_wrong_clock) &&
                     now.log_time_ms <= os_true_wall_ms () + callers_ahead_ms +
                                            (sim_has (SIM_CLOCKS) ? OUTCOMES_AHEAD_MS_MAX : ESTIMATE_MS);
     if (now.log_time_ms > expected_ms + slack_ms && !may_step)
