@@ -119,6 +119,7 @@ void shard_lift_limit (struct shard *core); /* on waiting bytes, which may be sm
 /* ---- observer_log.c */
 void observer_log_opened (const struct observed_replica *self, const struct shard_config *config);
 void observer_log_writes (struct observed_replica *self, const struct shard_effects *effects);
+void observer_log_persisted (const struct observed_replica *self, uint64_t sequence);
 void observer_log_cut (struct observed_replica *self, uint64_t index);
 void observer_check_sender (const struct raft_message *message);
 void observer_log_synced (const struct fleet_node *node);

@@ -197,6 +197,8 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
     observer_calls_event (self, event);
     if (event->type == SHARD_EVENT_RAFT)
         observer_check_sender (event->raft);
+    else if (event->type == SHARD_EVENT_PERSISTED)
+        observer_log_persisted (self, event->persist_sequence);
     else if (event->type == SHARD_EVENT_FORCE)
         history_rewind (self);
     else if (event->type == SHARD_EVENT_COMPACT)

@@ -57,6 +57,12 @@ void observer_log_synced (const struct fleet_node *node)
         }
 }
 
+void observer_log_persisted (const struct observed_replica *self, uint64_t sequence)
+{
+    if (sequence > self->synced_sequence)
+        sim_fail ("shard %u: node %u counts a batch that it has not synced (R2)", self->shard, self->node->number);
+}
+
 void observer_check_sender (const struct raft_message *message)
 {
     const struct history_replica *sender = history_replica (message->shard, message->from);

@@ -72,15 +72,20 @@ static void check_node (const struct status_reply *status, const struct fleet_no
         expect (status, "disk_slow", node->number, machine->disk.sync_delay_us != 0);
 }
 
-/* For certain, a node may not stop while a shard of three has a dead voter or a full disk besides. */
+static bool is_unreliable (const struct status_reply *status, uint32_t node)
+{
+    return lasting.nodes[node].is_dead || fleet_disk (&fleet.nodes[node])->nearly_full ||
+           (os.machines[fleet.nodes[node].machine].wall_offset_ms != 0 && names (status, "clock_wrong", node));
+}
+
+/* For certain, a node may not stop while a shard of three has a dead voter, a full disk or a wrong clock besides. */
 static void check_may_stop (const struct status_reply *status)
 {
     for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
         const struct raft_configuration *members = &history_of (shard)->members;
         for (uint32_t i = 0; i < members->count && members->count == 3; i++) {
             uint32_t faulty = members->members[i].node, needed = members->members[(i + 1) % 3].node;
-            if ((lasting.nodes[faulty].is_dead || fleet_disk (&fleet.nodes[faulty])->nearly_full) &&
-                status->nodes[needed - 1].may_stop)
+            if (is_unreliable (status, faulty) && status->nodes[needed - 1].may_stop)
                 sim_fail ("node %u may stop, although shard %u cannot count on node %u", needed, shard, faulty);
         }
     }
