@@ -58,8 +58,10 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     basket->bill = reserve_bill_new (call, old);
     if (!basket->reinstates && !reserve_bill_complete (basket->bill, &items, count))
         return false;
-    if (basket->replaces != NULL)
+    if (basket->replaces != NULL) {
         items = joint_keep_agreed (call, basket->replaces, &basket->customer, items, count);
+        joint_find_withdrawn (call, basket);
+    }
     if (basket->withdrawn_count > 0)
         items = joint_restore_agreed (call, basket, old, items, count);
     basket->items = items;

@@ -108,11 +108,18 @@ struct id joint_waiting_part (const struct service_call *call, const struct rese
     return joint_part_id (whole, &whole->wanted[i].offer);
 }
 
+/* The customer's reservations here that can be the whole or one of its parts. */
+static struct key prefix_of (const struct service_call *call, const struct id *whole, const struct id *customer)
+{
+    struct key prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer);
+    key_bytes (&prefix, bytes_of (whole->b, service_is_local (call, whole) ? ID_SIZE : ID_TIME_BYTES));
+    return prefix;
+}
+
 bool joint_load (
     struct service_call *call, const struct id *whole, const struct id *customer, struct reservation *booked)
 {
-    struct key prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer), at = {.len = 0};
-    key_bytes (&prefix, bytes_of (whole->b, service_is_local (call, whole) ? ID_SIZE : ID_TIME_BYTES));
+    struct key prefix = prefix_of (call, whole, customer), at = {.len = 0};
     for (size_t seen = 0, mark = call->arena->used; seen < SAME_TIME_MAX && rows_next (call->state, prefix, &at);
          seen++) {
         const struct id id = rows_last_id (&at);
@@ -159,6 +166,39 @@ static bool has_offer (const struct reservation *record, const struct id *offer)
         if (id_equal (&record->items[i].offer, offer))
             return true;
     return false;
+}
+
+/* When a provider last withdrew from the record, or 0. */
+static uint64_t withdrawal_ms (const struct reservation *record)
+{
+    uint64_t at_ms = 0;
+    for (size_t i = 0; i < record->answers_count; i++)
+        if (record->answers[i].kind == ANSWER_KIND_WITHDREW)
+            at_ms = amount_max (at_ms, record->answers[i].at_ms);
+    return at_ms;
+}
+
+void joint_find_withdrawn (struct service_call *call, struct reserve_basket *basket)
+{
+    struct key prefix = prefix_of (call, basket->replaces, &basket->customer), at = {.len = 0};
+    uint64_t latest_ms = 0;
+    for (size_t seen = 0; call->rules >= RULES_6 && seen < SAME_TIME_MAX && rows_next (call->state, prefix, &at);
+         seen++) {
+        const struct id id = rows_last_id (&at);
+        const size_t mark = call->arena->used;
+        struct reservation record;
+        if (!reserve_load (call, &id, &record) ||
+            !id_equal (record.has_whole ? &record.whole : &id, basket->replaces) ||
+            withdrawal_ms (&record) <= latest_ms) {
+            call->arena->used = mark;
+            continue;
+        }
+        /* A part ends with the items of the last provider that leaves it. */
+        const bool has_left = record.has_whole && record.state > RESERVE_STATE_CONFIRMED;
+        latest_ms = withdrawal_ms (&record);
+        basket->withdrawn = has_left ? record.items : record.withdrawn;
+        basket->withdrawn_count = has_left ? record.items_count : record.withdrawn_count;
+    }
 }
 
 const struct reserve_item *joint_restore_agreed (struct service_call *call, const struct reserve_basket *basket,

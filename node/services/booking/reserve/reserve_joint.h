@@ -38,7 +38,10 @@ bool joint_load (
 const struct reserve_item *joint_keep_agreed (struct service_call *call, const struct id *booking,
     const struct id *customer, const struct reserve_item *items, size_t count);
 
-/* Copies the items of a move. Those that a provider has withdrawn, and that return unchanged, get their agreed price. */
+/* Gives the basket of a request what providers in this shard have withdrawn from the booking that it replaces. */
+void joint_find_withdrawn (struct service_call *call, struct reserve_basket *basket);
+
+/* Copies the items of a move or request. Those that a provider has withdrawn, and that return unchanged, get their agreed price. */
 const struct reserve_item *joint_restore_agreed (struct service_call *call, const struct reserve_basket *basket,
     const struct reservation *old, const struct reserve_item *items, size_t count);
 
