@@ -33,7 +33,14 @@ static const struct id *find_booking (const struct method *method, const void *r
     const struct events_read_request *events = request;
     const struct invoice_list_request *invoices = request;
     const struct order_quote_request *quote = request;
+    const struct reserve_create_request *create = request;
+    const struct reserve_list_request *list = request;
     switch (method->number) {
+    case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_RESERVE_QUOTE:
+        return create->has_replaces ? &create->replaces : NULL;
+    case METHOD_NUMBER_RESERVE_LIST:
+        return list->has_replaces ? &list->replaces : NULL;
     case METHOD_NUMBER_RESERVE_GET:
         return &((const struct reserve_get_request *) request)->reservation;
     case METHOD_NUMBER_RESERVE_CONFIRM:

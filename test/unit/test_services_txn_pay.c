@@ -351,6 +351,30 @@ static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **st
 
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_txn__##name, setup, teardown)
 
+/* The customer asks the band for a day in place of the booking, finds the request, and takes it back. */
+static uint64_t requested_price (const struct id *booking, uint64_t day)
+{
+    struct reserve_item item = {.offer = music, .first = day};
+    struct reserve_create_request ask = {.reservation = id_make (o->now_ms, id_hash (&music), ++o->serial),
+        .mode = RESERVE_MODE_REQUEST,
+        .items = &item,
+        .items_count = 1,
+        .has_replaces = true,
+        .replaces = *booking};
+    struct reserve_list_request list = {.has_state = true, .state = RESERVE_STATE_HELD, .has_replaces = true};
+    struct reserve_list_reply found;
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_CREATE, &alice, &ask), STATUS_OK);
+    for (size_t expected = 0; expected < 2; expected++) {
+        list.replaces = expected == 0 ? ask.reservation : *booking;
+        assert_int_equal (world_read (o, METHOD_NUMBER_RESERVE_LIST, &alice, &list), STATUS_OK);
+        world_reply (o, &reserve_list_reply_type, &found);
+        assert_int_equal (found.reservations_count, expected);
+    }
+    const uint64_t total_minor = found.reservations[0].total_minor;
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_RELEASE, &alice, &ask.reservation), STATUS_OK);
+    return total_minor;
+}
+
 static void test_services_txn__a_part_that_returns_keeps_its_agreed_price (void **state)
 {
     (void) state;
@@ -363,6 +387,8 @@ static void test_services_txn__a_part_that_returns_keeps_its_agreed_price (void 
     assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &node, &part), STATUS_OK);
     tell (o, w);
     assert_int_equal (world_reservation (w, &id).total_minor, 500);
+    assert_int_equal (requested_price (&id, 1), 300);
+    assert_int_equal (requested_price (&id, 2), 500); /* another day */
     move_to (&id, 2, 2);
     assert_int_equal (world_reservation (w, &id).total_minor, 800);
 }

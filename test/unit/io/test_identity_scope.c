@@ -96,6 +96,18 @@ static void test_identity_scope__a_link_opens_one_booking (void **state)
     assert_true (allows (&claims, METHOD_NUMBER_PAY_BILL, &part));
     assert_false (allows (&claims, METHOD_NUMBER_PAY_BILL, &foreign));
     assert_false (allows (&claims, METHOD_NUMBER_RESERVE_LIST, &list));
+    list = (struct reserve_list_request){.has_replaces = true, .replaces = link.reservation};
+    assert_true (allows (&claims, METHOD_NUMBER_RESERVE_LIST, &list));
+    struct reserve_item item = {.offer = link.reservation};
+    struct reserve_create_request ask = {
+        .reservation = other.reservation, .mode = RESERVE_MODE_REQUEST, .items = &item, .items_count = 1};
+    assert_false (allows (&claims, METHOD_NUMBER_RESERVE_CREATE, &ask));
+    ask.has_replaces = true;
+    ask.replaces = link.reservation;
+    assert_true (allows (&claims, METHOD_NUMBER_RESERVE_CREATE, &ask));
+    ask.replaces = list.replaces = other.reservation;
+    assert_false (allows (&claims, METHOD_NUMBER_RESERVE_CREATE, &ask));
+    assert_false (allows (&claims, METHOD_NUMBER_RESERVE_LIST, &list));
     assert_true (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));
     events.has_visible = events.visible = true;
     assert_false (allows (&claims, METHOD_NUMBER_EVENTS_READ, &events));

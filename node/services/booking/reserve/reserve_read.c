@@ -228,6 +228,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     const struct reserve_list_request *request = list->request;
     if (reserve_is_emptied (row) || (request->has_state && row->state != request->state))
         return SERVICE_ROW_SKIPPED;
+    if (request->has_replaces && !(row->has_replaces && id_equal (&row->replaces, &request->replaces)))
+        return SERVICE_ROW_SKIPPED;
     if (row->has_whole && !request->has_provider)
         return SERVICE_ROW_SKIPPED; /* the customer's list has the whole */
     if (request->has_provider && request->has_customer && !id_equal (&row->customer, &request->customer))
