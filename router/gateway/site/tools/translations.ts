@@ -27,7 +27,7 @@ const messagesIn = (file: string) =>
     ([, double, single]) => single ?? (JSON.parse(double ?? "") as string),
   );
 
-export const staffSource = /^(desk\/|owner\/|restaurant\/(deliveries|floor|kitchen|orders|settings)\/)|\/staff-/;
+export const staffSource = /^(desk\/|owner\/|restaurant\/(deliveries|floor|kitchen|orders|party|settings)\/)|\/staff-/;
 
 /** The messages that a guest's page can show. */
 export const guestMessages = (folder: string) =>

@@ -14,20 +14,32 @@ export const roleOf = ({ role, job }: Member): Role => job ?? role;
 export const roleFields = (role: Role): Member =>
   role === "waiter" || role === "housekeeper" ? { role: "staff", job: role } : { role };
 
-export async function readRole(provider: string, session: Session): Promise<Role | undefined> {
-  if (hasRole(session, "admin", "operator")) return "owner";
+export interface Membership {
+  role: Role;
+  /** False for somebody who handles bookings, but no bills, payments, orders or reports. */
+  seesMoney: boolean;
+}
+
+export async function readMembership(provider: string, session: Session): Promise<Membership | undefined> {
+  if (hasRole(session, "admin", "operator")) return { role: "owner", seesMoney: true };
   try {
     const { members, any_staff } = await read("/v1/providers/{id}/members", { id: provider });
     const own = members.find(({ member }) => member === session.user);
-    const role = own && roleOf(own);
-    if (role || !any_staff) return role;
-    return hasRole(session, "staff") ? "owner" : hasRole(session, "courier") ? "courier" : undefined;
+    if (own) return { role: own.job ?? own.role, seesMoney: !own.without_money };
+    if (!any_staff || !hasRole(session, "staff", "courier")) return undefined;
+    return { role: hasRole(session, "staff") ? "owner" : "courier", seesMoney: true };
   } catch (error) {
     if (isRefusal(error, "FACTOR_REQUIRED")) throw error;
     if (isRefusal(error) && [403, 404].includes(error.problem.status)) return undefined;
     throw error;
   }
 }
+
+export const readRole = async (provider: string, session: Session) => (await readMembership(provider, session))?.role;
+
+export const SeesMoneyContext = createContext(true);
+
+export const useSeesMoney = () => useContext(SeesMoneyContext);
 
 export const RoleContext = createContext<Role>("staff");
 

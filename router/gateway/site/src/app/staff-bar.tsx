@@ -71,7 +71,7 @@ export function StaffBar({ pages: { main, more }, section }: { pages: StaffPages
           )}
           {role === "owner" && link("settings")}
         </nav>
-        {(role === "owner" || role === "staff") && <DeskTools />}
+        {(role === "owner" || role === "staff" || role === "waiter") && <DeskTools section={section} />}
         {menu["aria-expanded"] && (
           <nav class="staff-user" aria-label={t("Account")}>
             <UserLinks />

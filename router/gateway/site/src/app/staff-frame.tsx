@@ -5,7 +5,7 @@ import { isRefusal } from "@/api/client";
 import { Live } from "@/api/live";
 import { ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { readRole, RoleContext, type Role } from "@/api/role";
+import { readMembership, RoleContext, SeesMoneyContext, type Membership } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
@@ -35,19 +35,21 @@ function Pages({ pages, section }: { pages: StaffPages; section: string }) {
   );
 }
 
-function Workplace({ provider, role }: { provider: Provider; role: Role }) {
+function Workplace({ provider, member }: { provider: Provider; member: Membership }) {
   const segments = useLocation().path.split("/").slice(3);
   const [section] = segments;
   const trades = useTrades(provider, section);
-  const pages = staffPages(provider, role, trades);
-  if (!section || !hasPage(provider, role, segments.join("/")))
+  const pages = staffPages(provider, member, trades);
+  if (!section || !hasPage(provider, member, segments.join("/")))
     return trades ? <Redirect to={staffUrl(provider, `/${pages.main[0]}`)} /> : <Loading />;
   return (
     <ProviderContext.Provider value={provider}>
-      <RoleContext.Provider value={role}>
-        <Live about={provider.id} background={section === "kitchen"}>
-          <Pages pages={pages} section={section} />
-        </Live>
+      <RoleContext.Provider value={member.role}>
+        <SeesMoneyContext.Provider value={member.seesMoney}>
+          <Live about={provider.id} background={section === "kitchen"}>
+            <Pages pages={pages} section={section} />
+          </Live>
+        </SeesMoneyContext.Provider>
       </RoleContext.Provider>
     </ProviderContext.Provider>
   );
@@ -57,8 +59,8 @@ export default function StaffFrame({ name }: PageProps<"name">) {
   const session = useSession();
   const query = useQuery(async () => {
     const id = await readProviderId(name);
-    const [provider, role] = await Promise.all([readProvider(id), readRole(id, session)]);
-    return { provider, role };
+    const [provider, member] = await Promise.all([readProvider(id), readMembership(id, session)]);
+    return { provider, member };
   }, [name, session.user]);
   if (isRefusal(query.error, "FACTOR_REQUIRED"))
     return (
@@ -70,9 +72,9 @@ export default function StaffFrame({ name }: PageProps<"name">) {
     );
   return (
     <Loaded query={query}>
-      {({ provider, role }) =>
-        role ? (
-          <Workplace provider={provider} role={role} />
+      {({ provider, member }) =>
+        member ? (
+          <Workplace provider={provider} member={member} />
         ) : (
           <Page title={t("You do not work for {name}", { name: provider.name })} class="narrow">
             <p>

@@ -1,6 +1,6 @@
 // Which staff pages each role has in each trade. The first one is where it lands.
 import { isVenue } from "@/api/provider";
-import type { Role } from "@/api/role";
+import type { Membership, Role } from "@/api/role";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import type { Trades } from "@/restaurant/trades";
@@ -19,6 +19,7 @@ export const pageNames = ({ kind }: Provider) => ({
   housekeeping: t("Housekeeping"),
   rates: t("Rates"),
   members: t("Members"),
+  unpaid: t("Unpaid bills"),
   invoices: t("Invoices"),
   till: t("Till"),
   reports: t("Reports"),
@@ -35,7 +36,7 @@ export interface StaffPages {
 
 const when = (shown: boolean | undefined, ...pages: StaffPage[]) => (shown ? pages : []);
 
-export function staffPages(provider: Provider, role: Role, trades: Trades | undefined): StaffPages {
+function pagesOfRole(provider: Provider, role: Role, trades: Trades | undefined): StaffPages {
   if (role === "housekeeper") return { main: ["housekeeping"], more: [] };
   if (role === "courier") return { main: ["deliveries"], more: [] };
   if (role === "kitchen") return { main: ["kitchen", "dishes", "orders", "deliveries"], more: [] };
@@ -59,6 +60,7 @@ export function staffPages(provider: Provider, role: Role, trades: Trades | unde
     ...dining,
     ...when(dishes, "dishes", "deliveries"),
     "bookings",
+    "unpaid",
     "invoices",
     "till",
     "reports",
@@ -67,12 +69,36 @@ export function staffPages(provider: Provider, role: Role, trades: Trades | unde
   return { main, more: role === "waiter" ? [] : all.filter(page => !main.includes(page)) };
 }
 
+/** A final slash stands for one record's page. */
+const moneyPages = [
+  "kitchen",
+  "dishes",
+  "orders",
+  "deliveries",
+  "tables/",
+  "rates",
+  "unpaid",
+  "invoices",
+  "till",
+  "reports",
+];
+
+const isOpenTo = ({ seesMoney }: Membership, path: string) =>
+  seesMoney || !moneyPages.some(page => path.startsWith(page));
+
+export function staffPages(provider: Provider, member: Membership, trades: Trades | undefined): StaffPages {
+  const { main, more } = pagesOfRole(provider, member.role, trades);
+  return { main: main.filter(page => isOpenTo(member, page)), more: more.filter(page => isOpenTo(member, page)) };
+}
+
 /** What a role reaches through links, besides the pages of its menu. A final slash stands for one record's page. */
 const linkedPages: Partial<Record<Role, string[]>> = { courier: ["orders/"], kitchen: ["messages/"], waiter: ["new"] };
 
 /** `path` is the address below /staff/PROVIDER/. */
-export function hasPage(provider: Provider, role: Role, path: string): boolean {
+export function hasPage(provider: Provider, member: Membership, path: string): boolean {
+  const { role } = member;
+  if (!isOpenTo(member, path)) return false;
   if (role === "owner" || role === "staff") return true;
-  const { main } = staffPages(provider, role, { tables: true, dishes: true });
+  const { main } = pagesOfRole(provider, role, { tables: true, dishes: true });
   return [...main, ...(linkedPages[role] ?? [])].some(page => path.startsWith(page));
 }

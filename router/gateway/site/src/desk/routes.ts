@@ -11,6 +11,7 @@ export const deskStaffRoutes: Route[] = [
   route("/bookings/:id/registration", () => import("./booking/registration")),
   route("/extras", () => import("./today/extras")),
   route("/invoices", () => import("./money/invoices-page")),
+  route("/unpaid", () => import("./money/owing-page")),
   route("/new", () => import("./new/new-booking")),
   route("/housekeeping", () => import("./housekeeping/housekeeping")),
   route("/till", () => import("./money/till")),

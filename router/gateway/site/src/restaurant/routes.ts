@@ -16,6 +16,7 @@ export const restaurantBusinessRoutes: Route[] = [
 /** Below /staff/PROVIDER. */
 export const restaurantStaffRoutes: Route[] = [
   route("/tables", () => import("./floor/tables-page")),
+  route("/tables/:id", () => import("./party/party-page")),
   route("/kitchen", () => import("./kitchen/kitchen-page")),
   route("/dishes", () => import("./kitchen/dishes-page")),
   route("/orders", () => import("./orders/orders-page")),

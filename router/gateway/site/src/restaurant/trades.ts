@@ -8,7 +8,7 @@ export interface Trades {
   tables: boolean;
 }
 
-async function sells(provider: string, kind: "dish" | "table"): Promise<boolean> {
+export async function sells(provider: string, kind: "dish" | "table"): Promise<boolean> {
   let page_token: string | undefined;
   do {
     const page = await read("/v1/offers", { provider, kind, page_size: 1, page_token });

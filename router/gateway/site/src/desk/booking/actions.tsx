@@ -4,6 +4,7 @@ import { isRefusal, write } from "@/api/client";
 import { confirmHold } from "@/api/confirm-hold";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { dayOf, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
@@ -60,6 +61,7 @@ interface Props {
 
 export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: Props) {
   const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const { id, name, version, stage, from } = booking;
   const word = unitWord(provider);
   const hasBegun = !from || !/^\d{4}-/.test(from) || dayOf(from, provider.zone) <= today(provider.zone);
@@ -135,7 +137,11 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
       [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],
     ],
     requested: [
-      [button(t("Approve"), agree, "primary"), task(t("Other price"), "offer"), task(t("Decline"), "decline")],
+      [
+        button(t("Approve"), agree, "primary"),
+        seesMoney && task(t("Other price"), "offer"),
+        task(t("Decline"), "decline"),
+      ],
       [],
     ],
     held: [

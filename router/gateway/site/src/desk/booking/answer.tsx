@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
+import { useSeesMoney } from "@/api/role";
 import { dotted } from "@/guest/shared/items";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -24,7 +25,7 @@ export function useReason() {
 /** What an approval grants. */
 function useGrants({ replaced }: TaskProps["booking"]) {
   const [waive, setWaive] = useState(false);
-  const waiverField = !!replaced?.fee_minor && (
+  const waiverField = useSeesMoney() && !!replaced?.fee_minor && (
     <>
       <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
       <p class="muted">{t("Without the fee, the guest can then cancel on the terms of the new date.")}</p>

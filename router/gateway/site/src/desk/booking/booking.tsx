@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { isRefusal } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import type { PageProps } from "@/app/routing";
 import { hasAnswer } from "@/guest/bookings/stage";
 import { BookingConversation } from "@/guest/messages/booking-conversation";
@@ -87,6 +88,7 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
 
 export default function BookingPage({ id }: PageProps<"id">) {
   const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const [task, setTask] = useState<Task | undefined>(undefined);
   const query = useQuery(() => readBooking(id, provider.id), [id]);
   const mayReinstate = useMayReinstate(query.data);
@@ -112,7 +114,7 @@ export default function BookingPage({ id }: PageProps<"id">) {
           <div class="with-side">
             <div class="stack">
               <Stay booking={booking} />
-              <Charges booking={booking} />
+              {seesMoney && <Charges booking={booking} />}
               {booking.series && (
                 <SeriesCard
                   id={booking.series}
@@ -120,14 +122,14 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   offers={booking.offers}
                   zone={provider.zone}
                   urlOf={other => staffUrl(provider, `/bookings/${other}`)}
-                  mayWaive
+                  mayWaive={seesMoney}
                 />
               )}
               {!booking.replaces && <BookingConversation key={id} booking={booking} desk={provider} />}
-              <History booking={booking} />
+              {seesMoney && <History booking={booking} />}
             </div>
             <div class="stack">
-              {!booking.replaces && (
+              {seesMoney && !booking.replaces && (
                 <Folio
                   about={id}
                   isHold={

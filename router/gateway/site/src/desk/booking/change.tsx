@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -27,6 +28,7 @@ export const priceText = ({ total_minor, fee_minor, currency }: Quote) =>
 export function useMove(booking: Booking, own: Item[] | undefined) {
   const { id, version } = booking;
   const [waive, setWaive] = useState(false);
+  const seesMoney = useSeesMoney();
   const [keepTerms, setKeepTerms] = useState(false);
   const periodsOf = (items: Item[]) => [...new Set(items.map(({ from, to }) => `${from} ${to}`))].join();
   const hasNewDates = own !== undefined && periodsOf(own) !== periodsOf(booking.own);
@@ -78,7 +80,7 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
         />
       )}
       {change && <InvoiceWarning about={id} />}
-      {(waive || (query.data?.fee_minor ?? 0) > 0) && (
+      {seesMoney && (waive || (query.data?.fee_minor ?? 0) > 0) && (
         <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
       )}
     </div>

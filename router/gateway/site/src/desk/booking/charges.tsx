@@ -114,7 +114,9 @@ export function Charges({ booking }: { booking: Booking }) {
   const lines = (booking.lines ?? []).filter(line => offers[line.offer]?.provider === provider.id);
   const invoiceWarning = useInvoiceWarning(id);
   const voidCharge = async ({ number = 0, name, amount_minor }: Line) => {
-    const text = t("The line stays visible. Anything that the guest has then paid too much is refunded.");
+    const text = t("The bill goes down by {amount}, and the line stays visible.", {
+      amount: money(amount_minor, currency),
+    });
     const question = {
       title: t("Void {name}?", { name }),
       text: `${text} ${invoiceWarning}`,

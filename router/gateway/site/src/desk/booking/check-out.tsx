@@ -3,8 +3,9 @@ import { useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { addDays, isDay, today } from "@/lib/dates";
-import { t } from "@/lib/i18n";
+import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -23,7 +24,7 @@ import {
   type Booking,
   type Item,
 } from "../shared/bookings";
-import { currentQuote } from "../shared/quote";
+import { currentQuote, refundText } from "../shared/quote";
 
 export interface TaskProps {
   booking: Booking;
@@ -46,7 +47,7 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
   const shorten = async () => {
     const question = {
       title: t("Shorten the stay?"),
-      text: t("It then ends on {time}. Anything paid beyond the new total is refunded.", { time: momentText(end) }),
+      text: sentences(t("It then ends on {time}.", { time: momentText(end) }), refundText(quote)),
       button: t("Shorten it for {amount}", { amount: money(quote.total_minor, quote.currency) }),
     };
     const body = { ...change, version, expected_total_minor: quote.total_minor };
@@ -73,9 +74,10 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const provider = useProvider();
   const { id, name, version, from, to, currency } = booking;
   const [paying, setPaying] = useState(false);
-  const folio = useQuery(() => readBill(id, provider.id), [id]);
-  const dropped = booking.check_out?.saved_tax_minor ?? 0;
-  const due = booking.check_out?.due_minor ?? folio.data?.bill.due_minor ?? booking.due_minor ?? 0;
+  const seesMoney = useSeesMoney();
+  const folio = useQuery(async () => (seesMoney ? readBill(id, provider.id) : undefined), [id]);
+  const dropped = (seesMoney && booking.check_out?.saved_tax_minor) || 0;
+  const due = seesMoney ? (booking.check_out?.due_minor ?? folio.data?.bill.due_minor ?? booking.due_minor ?? 0) : 0;
   const total = booking.check_out?.total_minor ?? owedTotal(booking);
   const day = today(provider.zone);
   const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
@@ -90,14 +92,15 @@ export function CheckOut({ booking, onClose }: TaskProps) {
       <p>
         {[unitsText(booking), typesText(booking), bookedPeriodText(booking, provider.zone)].filter(Boolean).join(" · ")}
       </p>
-      {isDay(to) && to > day && to <= end && (
+      {!seesMoney && isDay(to) && to > day && <p class="notice warning">{t("Early departure.")}</p>}
+      {seesMoney && isDay(to) && to > day && to <= end && (
         <p class="notice info">
           {t("The guest leaves without staying the night. One night is charged, and the total is {amount}.", {
             amount: money(total, currency),
           })}
         </p>
       )}
-      {isDay(to) && to > end && (
+      {seesMoney && isDay(to) && to > end && (
         <div class="notice warning stack tight">
           <p>
             <strong>{t("Early departure.")}</strong>{" "}

@@ -3,15 +3,17 @@ import { useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Checkbox, SelectField } from "@/ui/fields";
 import { toast } from "@/ui/toast";
+import { readBill } from "../money/folio";
 import { InvoiceWarning } from "../money/invoices";
 import { bookedPeriodText, momentText, typesText, unitWord } from "../shared/bookings";
 import { isShared } from "../shared/joint";
-import { currentQuote } from "../shared/quote";
+import { currentQuote, refundText } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 import { useReason } from "./answer";
 
@@ -22,9 +24,10 @@ export function Cancel({ booking, onClose }: TaskProps) {
   const [waiveEarlier, setWaiveEarlier] = useState(true);
   const [isGuestsWish, setGuestsWish] = useState(false);
   const { reason, reasonField } = useReason();
+  const seesMoney = useSeesMoney();
   const mayWithdraw =
     isShared(booking, provider) && booking.stage === "confirmed" && booking.own.length === booking.items.length;
-  const leavesFees = mayWithdraw && !isGuestsWish && earlier > 0;
+  const leavesFees = seesMoney && mayWithdraw && !isGuestsWish && earlier > 0;
   const waivesEarlier = leavesFees && waiveEarlier;
   const terms = { waive_fee: waive, guests_wish: isGuestsWish || undefined };
   const query = useQuery(() => ask("/v1/reservations/{id}/cancel/quote", { id }, terms), [id, terms]);
@@ -57,7 +60,9 @@ export function Cancel({ booking, onClose }: TaskProps) {
         <p>
           {fee > 0 ? t("The fee is {amount}.", { amount: money(fee, currency) }) : t("There is no fee for this.")}{" "}
           {due > 0 ? t("The guest will owe {amount}.", { amount: money(due, currency) }) : ""}{" "}
-          {t("Anything paid beyond what is owed is refunded.")}
+          {waivesEarlier && quote.refund_minor
+            ? t("At least {amount} goes back to the guest.", { amount: money(quote.refund_minor, currency) })
+            : refundText(quote)}
         </p>
       )}
       {!isGuestsWish && reasonField}
@@ -82,14 +87,17 @@ export function Cancel({ booking, onClose }: TaskProps) {
         />
       )}
       <InvoiceWarning about={id} />
-      {(fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
+      {seesMoney && (fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );
 }
 
 export function NoShow({ booking, onClose }: TaskProps) {
-  const word = unitWord(useProvider());
+  const provider = useProvider();
+  const word = unitWord(provider);
   const { id, currency, own, offers } = booking;
+  const seesMoney = useSeesMoney();
+  const paid = useQuery(async () => (seesMoney ? (await readBill(id, provider.id)).bill.paid_minor : 0), [id]).data;
   const isTable = own.every(item => offers[item.offer]?.kind === "table"); // it is free again by itself
   const owed = booking.no_show_minor ?? booking.total_minor;
   const [waive, setWaive] = useState(false);
@@ -111,11 +119,11 @@ export function NoShow({ booking, onClose }: TaskProps) {
   };
   return (
     <Form onSubmit={mark} submit={t("Mark as no-show")} danger>
-      <p>
+      <p hidden={!seesMoney}>
         {owed > 0 && !waive
           ? t("A no-show costs the guest {amount}.", { amount: money(owed, currency) })
           : t("The guest owes nothing for the booking.")}{" "}
-        {t("Anything paid beyond that is refunded.")}
+        {paid ? t("They have paid {amount}.", { amount: money(paid, currency) }) : ""}
       </p>
       {!isTable && (
         <Checkbox
@@ -126,7 +134,7 @@ export function NoShow({ booking, onClose }: TaskProps) {
         />
       )}
       <InvoiceWarning about={id} />
-      {(owed > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
+      {seesMoney && (owed > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );
 }

@@ -5,9 +5,10 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { AcceptedTerms } from "@/guest/privacy/accept";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
-import { Form } from "@/ui/action";
+import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField, useDraft } from "@/ui/fields";
+import { toast } from "@/ui/toast";
 import { hasBand, type Booking } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
 import { useEditGuard } from "./edit-guard";
@@ -73,6 +74,13 @@ export function Guest({ booking }: { booking: Booking }) {
   const provider = useProvider();
   const [editing, setEditing] = useState(false);
   const { contact: { name, telephone, email = booking.email } = {}, note, metadata } = booking;
+  const { id, whole, state, stage, items, own } = booking;
+  // Of a joint booking, only the first business sends the confirmation.
+  const mayResend = email && !whole && own[0] === items[0] && (state === "confirmed" || stage === "requested");
+  const resend = async () => {
+    await write("patch", "/v1/reservations/{id}", { id }, { resend: true });
+    toast(t("The link is on its way to {email}.", { email }));
+  };
   const facts = [
     [t("Name"), name],
     [t("Telephone"), telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
@@ -98,6 +106,7 @@ export function Guest({ booking }: { booking: Booking }) {
       <AcceptedTerms terms={booking.accepted_terms} />
       <div class="row no-print">
         <button onClick={() => setEditing(true)}>{t("Edit guest")}</button>
+        {mayResend && <ActionButton onClick={resend}>{t("Resend the link")}</ActionButton>}
         <a class="button" href={withQuery(staffUrl(provider, "/new"), { again: booking.id })}>
           {t("Book again")}
         </a>

@@ -2,6 +2,7 @@
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -14,7 +15,8 @@ export const returnText = () =>
 /** `wasOwn`: this page has shown the booking before. */
 export function LeftOrMissing({ id, wasOwn }: { id: string; wasOwn: boolean }) {
   const provider = useProvider();
-  const { data, loading } = useQuery(() => readBill(id, provider.id), [id]);
+  const seesMoney = useSeesMoney();
+  const { data, loading } = useQuery(async () => (seesMoney ? readBill(id, provider.id) : undefined), [id]);
   const bill = data?.bill.provider === provider.id ? data.bill : undefined;
   const waive = async () => {
     const title = t("Waive fees");

@@ -10,6 +10,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { toastReply } from "@/ui/toast";
 import { roomText, stageOf, stages, type Booking, type Item } from "../shared/bookings";
+import { refundText } from "../shared/quote";
 import { hasMissed, LateArrival } from "./late-arrival";
 
 const ITEMS_MAX = 16;
@@ -65,12 +66,13 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
   // One room of a stay cannot be a no-show by itself.
   const cancel = async () => {
     const change = { items: items.filter(other => other !== item), guests_wish: true };
-    const { fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, change);
+    const quote = await ask("/v1/reservations/{id}/move/quote", { id }, change);
+    const { fee_minor, currency } = quote;
     const title = t("Cancel {room} for a fee of {amount}?", {
       room: roomText(booking, item),
       amount: money(fee_minor, currency),
     });
-    if (await confirm({ title, button: t("Cancel this room"), danger: true }))
+    if (await confirm({ title, text: refundText(quote), button: t("Cancel this room"), danger: true }))
       await write("post", "/v1/reservations/{id}/move", { id }, { ...change, version, expected_fee_minor: fee_minor });
   };
   const button = (text: string, action: "check-in" | "check-out" | "undo") => (

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import type { Schemas } from "@/api/types";
 import { dayOf, daysBetween, isDay, today } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
@@ -114,6 +115,7 @@ function detailsText({ offer, people, adults, children = [], rate_plan, extras =
 
 export function Stay({ booking }: { booking: Booking }) {
   const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const [assigning, setAssigning] = useState<Assignment | undefined>(undefined);
   const { id, own, offers, stage, assignments = [], cancellation } = booking;
   const word = unitWord(provider);
@@ -167,7 +169,7 @@ export function Stay({ booking }: { booking: Booking }) {
           ))}
         </ul>
       )}
-      {cancellation && stage === "confirmed" && (
+      {seesMoney && cancellation && stage === "confirmed" && (
         <CancellationTerms periods={cancellation} currency={booking.currency} />
       )}
       {assigning && <Assign booking={booking} assignment={assigning} onClose={() => setAssigning(undefined)} />}

@@ -1,6 +1,7 @@
 // All bookings of a provider, filtered and paged by the server.
 import { useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
@@ -17,6 +18,7 @@ const isStage = (text = ""): text is Stage => Object.hasOwn(stages(), text);
 
 export default function Bookings() {
   const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const [query, setQuery] = useQueryString();
   const filter: Filter = {
     find: useDebounced(query.find?.trim()),
@@ -30,7 +32,7 @@ export default function Bookings() {
     { keepPrevious: true },
   );
   const bind = (name: string) => ({ value: query[name] ?? "", onChange: (text: string) => setQuery({ [name]: text }) });
-  const save = async () => saveBookings("bookings", await readBookings(provider.id, filter), provider);
+  const save = async () => saveBookings("bookings", await readBookings(provider.id, filter), provider, seesMoney);
   const isFiltered = Object.values(filter).some(Boolean);
   // The newest come first, but a range of dates has no order that people would recognise.
   const sortsByArrival = (filter.first_day ?? filter.last_day) !== undefined && !pages.more;

@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Provider } from "@/api/types";
-import { useNavigate, withQuery } from "@/lib/address";
+import { useNavigate, useQueryString, withQuery } from "@/lib/address";
 import { addDays, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
@@ -46,7 +46,7 @@ function useShortcuts(keys: Partial<Record<string, () => void>>) {
   });
 }
 
-export function DeskTools() {
+export function DeskTools({ section }: { section: string }) {
   const provider = useProvider();
   const navigate = useNavigate();
   const input = useRef<HTMLInputElement>(null);
@@ -56,7 +56,9 @@ export function DeskTools() {
   const [active, setActive] = useState(0);
   const find = useDebounced(text.trim(), 200);
   const query = useQuery(() => findBookings(provider, find), [provider.id, find]);
-  useShortcuts({ "/": () => input.current?.focus(), n: () => navigate(staffUrl(provider, "/new")) });
+  const [{ day }] = useQueryString();
+  const newUrl = withQuery(staffUrl(provider, "/new"), section === "tables" ? { table: true, day } : {});
+  useShortcuts({ "/": () => input.current?.focus(), n: () => navigate(newUrl) });
 
   const found = find === text.trim() ? query.data : undefined;
   const isOpen = focused && isWorthFinding(text.trim());
@@ -132,7 +134,7 @@ export function DeskTools() {
           ))}
         </ul>
       </div>
-      <a class="button primary" href={staffUrl(provider, "/new")} aria-keyshortcuts="N" title={t("Key: N")}>
+      <a class="button primary" href={newUrl} aria-keyshortcuts="N" title={t("Key: N")}>
         {t("New booking")}
       </a>
     </div>

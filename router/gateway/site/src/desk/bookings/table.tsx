@@ -1,6 +1,7 @@
 // Bookings as rows. The up and down keys go from guest to guest.
 import type { ComponentChildren } from "preact";
 import { staffUrl, useProvider } from "@/api/provider";
+import { useSeesMoney } from "@/api/role";
 import type { Provider } from "@/api/types";
 import { isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -57,6 +58,7 @@ interface Props {
 
 export function BookingTable({ label, bookings, remark, actions }: Props) {
   const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const nightly = bookings.every(
     ({ from, own, offers }) => !from?.includes("T") && !own.every(item => isByDay(offers[item.offer])),
   );
@@ -73,7 +75,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
             <th class="wide-only">{t("Length")}</th>
             {nightly && <th class="wide-only">{t("Departure")}</th>}
             <th class="number wide-only">{t("Guests")}</th>
-            <th class="number">{t("Balance ## of a booking")}</th>
+            {seesMoney && <th class="number">{t("Balance ## of a booking")}</th>}
             <th>{t("Status")}</th>
             {actions ? <th class="desk-actions no-print">{t("Actions")}</th> : <th>{t("Reference")}</th>}
           </tr>
@@ -107,12 +109,14 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
               <td class="wide-only">{bookedLengthText(booking)}</td>
               {nightly && <td class="wide-only">{momentText(booking.to, provider.zone)}</td>}
               <td class="number wide-only">{guestCount(booking)}</td>
-              <td
-                class="number"
-                data-label={booking.due_minor && !booking.replaces ? t("Balance ## of a booking") : undefined}
-              >
-                <Balance booking={booking} />
-              </td>
+              {seesMoney && (
+                <td
+                  class="number"
+                  data-label={booking.due_minor && !booking.replaces ? t("Balance ## of a booking") : undefined}
+                >
+                  <Balance booking={booking} />
+                </td>
+              )}
               <td>
                 <StageBadge booking={booking} /> {remark?.(booking)}
                 {booking.providers && (
@@ -134,7 +138,13 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
   );
 }
 
-export function saveBookings(name: string, bookings: Booking[], provider: Provider) {
+export function saveBookings(name: string, bookings: Booking[], provider: Provider, withMoney = true) {
+  const amounts: CsvColumn<Booking>[] = [
+    [t("Total"), row => csvAmount(owedTotal(row), row.currency)],
+    [t("Fees"), row => csvAmount(row.fee_minor, row.currency)],
+    [t("Balance ## of a booking"), row => csvAmount(row.due_minor, row.currency)],
+    [t("Currency"), row => row.currency],
+  ];
   const columns: CsvColumn<Booking>[] = [
     [t("Reference"), row => row.reference],
     [t("Guest"), row => row.contact?.name],
@@ -146,10 +156,7 @@ export function saveBookings(name: string, bookings: Booking[], provider: Provid
     [t("Type"), typesText],
     [unitWord(provider).Noun, unitsText],
     [t("Guests"), guestCount],
-    [t("Total"), row => csvAmount(owedTotal(row), row.currency)],
-    [t("Fees"), row => csvAmount(row.fee_minor, row.currency)],
-    [t("Balance ## of a booking"), row => csvAmount(row.due_minor, row.currency)],
-    [t("Currency"), row => row.currency],
+    ...(withMoney ? amounts : []),
     [t("Booked"), row => csvMoment(row.created_at, provider.zone)],
     [t("Note"), row => row.note],
   ];

@@ -33,7 +33,15 @@ export async function readBill(about: string, provider: string) {
   };
 }
 
-export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boolean; isHold?: boolean }) {
+interface Props {
+  about: string;
+  isOrder?: boolean;
+  isHold?: boolean;
+  /** The page on which it is paid together with other bills. */
+  payUrl?: string;
+}
+
+export function Folio({ about, isHold, isOrder, payUrl }: Props) {
   const provider = useProvider();
   const title = provider.kind === "hotel" && !isOrder ? t("Folio") : t("Bill");
   const [paying, setPaying] = useState(false);
@@ -67,13 +75,20 @@ export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boo
               </dl>
               {lines?.some(line => line.payer ?? line.debt) && <BillLines lines={lines} currency={currency} />}
               <div class="row no-print">
-                {due > 0 && (
+                {due > 0 && payUrl && (
+                  <a class="button primary" href={payUrl}>
+                    {t("Take payment")}
+                  </a>
+                )}
+                {due > 0 && !payUrl && (
                   <button class="primary" onClick={() => setPaying(true)}>
                     {t("Take payment")}
                   </button>
                 )}
-                {due === 0 && bill.open && lines && (
-                  <button onClick={() => setPaying(true)}>{t("Take an advance or a tip")}</button>
+                {due === 0 && lines && (
+                  <button onClick={() => setPaying(true)}>
+                    {bill.open ? t("Take an advance or a tip") : t("Record a transfer or a tip")}
+                  </button>
                 )}
                 {choices.length > 0 && <button onClick={() => setMoving(true)}>{t("Move money")}</button>}
                 {!bill.open && payers?.map(payer => <WriteOff key={payer.payer_id} bill={bill} payer={payer} />)}

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import type { Schemas } from "@/api/types";
 import { invoiceLabel } from "@/guest/documents/paper";
 import { t } from "@/lib/i18n";
@@ -14,7 +15,9 @@ type Invoice = Schemas["Invoice"];
 
 function useInvoices(about: string) {
   const { id } = useProvider();
+  const seesMoney = useSeesMoney();
   const load = async () => {
+    if (!seesMoney) return [];
     const all = await readAll("/v1/invoices", { about }, page => page.invoices);
     return all.filter(({ provider }) => provider === id);
   };

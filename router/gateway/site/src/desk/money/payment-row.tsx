@@ -49,6 +49,7 @@ function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
   const line = paid.find(one => one.number === number);
   const left = line ? shareOf(line) : payment.captured_minor - payment.refunded_minor;
   const [amount, setAmount] = useState<number | undefined>(undefined);
+  const shown = amount ? money(amount, currency) : t("the amount");
   const refund = async () => {
     if (!amount || amount > left)
       throw new InputError(t("Enter an amount of at most {amount}.", { amount: money(left, currency) }));
@@ -97,8 +98,8 @@ function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
         )}
         <p>
           {payment.way === "desk" && !payment.on_bill
-            ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
-            : t("The amount goes back the way it was paid.")}{" "}
+            ? byHand(inCash ? "cash" : payment.tender, shown)
+            : amount && t("{amount} goes back the way it was paid.", { amount: shown })}{" "}
           {t(
             "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued is replaced by one that shows the refund.",
           )}
@@ -132,11 +133,8 @@ function Attention(props: Props) {
           : way === "desk"
             ? byHand(tender, amount)
             : isReturn
-              ? t("The refund of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })
-              : t("The payment of {amount} failed: {problem}.", {
-                  amount,
-                  problem: step.problem ?? t("it was refused"),
-                })}
+              ? t("The refund of {amount} failed.", { amount })
+              : t("The payment of {amount} failed.", { amount })}
       </span>
       {way !== "desk" && (
         <ActionButton class="small" onClick={() => resolve(id, step.number, false)}>

@@ -17,8 +17,24 @@ const phrases = {
   transfer: (amount: string) => t("Record {amount} by bank transfer", { amount }),
 };
 
+export type Tender = keyof typeof phrases;
+
+export const recordText = (method: Tender, amount: string) => phrases[method](amount);
+
+export const TenderField = (props: { value: Tender; onChange: (method: Tender) => void }) => (
+  <RadioGroup<Tender>
+    label={t("Payment method")}
+    options={[
+      ["cash", t("Cash")],
+      ["terminal", t("Card terminal")],
+      ["transfer", t("Bank transfer")],
+    ]}
+    {...props}
+  />
+);
+
 type Draft = {
-  method: keyof typeof phrases;
+  method: Tender;
   amount: number | undefined;
   tip?: number;
   keepsRest: boolean;
@@ -102,7 +118,7 @@ export function TakePayment({
   };
   return (
     <Dialog title={t("Take payment")} onClose={onClose}>
-      <Form onSubmit={record} submit={phrases[draft.method](money(amount + tip, currency))}>
+      <Form onSubmit={record} submit={recordText(draft.method, money(amount + tip, currency))}>
         <MoneyField
           label={t("Amount received")}
           hint={t("The balance is {amount}.", { amount: money(due, currency) })}
@@ -130,25 +146,21 @@ export function TakePayment({
             {...bind("forAll")}
           />
         )}
-        {hasLines && bill.owed_minor > 0 && (
+        {hasLines && (bill.owed_minor > 0 || !bill.open) && (
           <MoneyField label={t("Of which a tip")} currency={currency} {...bind("tip")} />
         )}
-        <RadioGroup<Draft["method"]>
-          label={t("Payment method")}
-          options={[
-            ["cash", t("Cash")],
-            ["terminal", t("Card terminal")],
-            ["transfer", t("Bank transfer")],
-          ]}
-          {...bind("method")}
-        />
+        <TenderField {...bind("method")} />
         {isHold && (
           <Checkbox label={t("Also confirm the booking, so that its hold does not run out")} {...bind("confirms")} />
         )}
         {hasLines && mayGiveChange && <Checkbox label={t("Keep the rest as credit")} {...bind("keepsRest")} />}
         {change && <p class="notice info">{change}</p>}
         {amount > due && (
-          <p class="notice info">{t("{amount} becomes credit, which pays for later charges.", { amount: rest })}</p>
+          <p class="notice info">
+            {bill.open
+              ? t("{amount} becomes credit, which pays for later charges.", { amount: rest })
+              : t("{amount} is not owed. You can then hand it back, or move it to another booking.", { amount: rest })}
+          </p>
         )}
       </Form>
     </Dialog>

@@ -25,8 +25,6 @@ interface Choice {
 export function transferChoices(bill: Schemas["Bill"], payers: Payer[], payments: Payment[]): Choice[] {
   const choices: Choice[] = [];
   const shown = (minor: number) => money(minor, bill.currency);
-  if (bill.deductible_minor && bill.paid_minor > 0)
-    choices.push({ text: t("Deduct this deposit from a meal"), request: { source: "deposit" } });
   for (const payer of payers.filter(one => one.credit_minor > 0))
     choices.push({
       text: t("Move the credit of {amount} ({whose})", { amount: shown(payer.credit_minor), whose: payerName(payer) }),

@@ -5,18 +5,21 @@ import { useNames } from "@/api/names";
 import { newCustomerId } from "@/api/new-customer";
 import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { NewSeries } from "@/guest/series/new-series";
 import { firstDayOf, hasSessions } from "@/guest/shared/items";
-import { useNavigate, useQueryString } from "@/lib/address";
+import { useNavigate, useQueryString, withQuery } from "@/lib/address";
+import { clockOf, dayOf } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
 import { readGroupCustomers } from "@/owner/members/groups";
+import { TableForm } from "@/restaurant/floor/table-form";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
-import { SelectField, TextField, useDraft } from "@/ui/fields";
+import { MoneyField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
@@ -32,9 +35,9 @@ import {
   type Booking,
   type Item,
 } from "../shared/bookings";
-import { isUsableDay } from "../shared/days";
+import { isUsableDay, useToday } from "../shared/days";
 import { firstPeriod, ItemEditor } from "../shared/item-editor";
-import { useOffers } from "../shared/offers";
+import { stepMinutes, useOffers } from "../shared/offers";
 import { CancellationTerms, currentQuote, Overrides, Sum, type Quote } from "../shared/quote";
 import { bookOnce, lastAttempt, Unanswered } from "./attempt";
 import { ReturningGuests } from "./returning";
@@ -115,7 +118,12 @@ function BookingForm({ offers, first, ...props }: Props) {
   useEffect(() => fields.current?.querySelector("input")?.focus(), []);
 
   const code = useDebounced(draft.code.trim());
-  const wanted = { customer, items, promotion_code: code || undefined };
+  // Nobody agrees on a price for each quarter hour.
+  const slotOffer = items.length === 1 ? offers.find(one => one.id === items[0]?.offer && one.slot_minutes) : undefined;
+  const mayAgreeTotal = useSeesMoney() && !draft.holdMs;
+  const [total, setTotal] = useState<number | undefined>(undefined);
+  const agreed_total_minor = slotOffer && mayAgreeTotal ? total : undefined;
+  const wanted = { customer, items, promotion_code: code || undefined, agreed_total_minor };
   const query = useQuery(() => ask("/v1/reservations/quote", {}, { ...wanted, mode: "book" }), [wanted], {
     keepPrevious: true,
   });
@@ -206,7 +214,7 @@ function BookingForm({ offers, first, ...props }: Props) {
           repeatable && (
             <button
               type="button"
-              disabled={Boolean(draft.holdMs || code)}
+              disabled={Boolean(draft.holdMs || code) || agreed_total_minor !== undefined}
               onClick={event => event.currentTarget.form?.reportValidity() && setRepeating(true)}
             >
               {t("Repeat weekly")}
@@ -260,6 +268,9 @@ function BookingForm({ offers, first, ...props }: Props) {
             autocomplete="off"
             {...bind("note")}
           />
+          {slotOffer && mayAgreeTotal && (
+            <MoneyField label={t("Agreed price")} currency={slotOffer.currency} value={total} onChange={setTotal} />
+          )}
           <TextField label={t("Promotion code")} minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
           <SelectField<number>
             label={t("Status")}
@@ -299,37 +310,73 @@ function BookingForm({ offers, first, ...props }: Props) {
   );
 }
 
+const isTable = (offer: Offer) => offer.kind === "table" && stepMinutes(offer) !== undefined;
+
+/** Tables have a form of their own. A business that also sells something else gets a link to the other form. */
+function TradeForm({ offers, earlier }: { offers: Offer[]; earlier?: Booking }) {
+  const provider = useProvider();
+  const [{ offer, table, day, from, again }] = useQueryString();
+  const today = useToday();
+  const others = offers.filter(one => !isTable(one));
+  const named = offers.find(({ id }) => id === (offer ?? earlier?.own[0]?.offer));
+  const first =
+    others.find(({ id }) => id === offer) ??
+    others.find(one => one.state === "open" && !hasSessions(one)) ??
+    others.find(({ state }) => state === "open") ??
+    others[0];
+  const hasTables = others.length < offers.length;
+  const wantsTable = table !== undefined || (named ? isTable(named) : provider.kind === "restaurant");
+  const link = (query: { offer?: string; table?: boolean }, text: string) => (
+    <a class="button" href={withQuery(staffUrl(provider, "/new"), { ...query, again })}>
+      {text}
+    </a>
+  );
+  if (hasTables && (wantsTable || !first)) {
+    const start = from?.includes("T") && !Number.isNaN(Date.parse(from)) ? from : undefined;
+    return (
+      <Page
+        title={t("Book a table")}
+        class="narrow"
+        actions={first && link({ offer: first.id }, t("Book something else"))}
+      >
+        <TableForm
+          day={start ? dayOf(start, provider.zone) : isUsableDay(day) ? day : today}
+          time={start && clockOf(start, provider.zone)}
+          contact={earlier?.contact}
+        />
+      </Page>
+    );
+  }
+  return (
+    <Page title={t("New booking")} class="desk-page" actions={hasTables && link({ table: true }, t("Book a table"))}>
+      {first ? (
+        <BookingForm offers={others} first={first} earlier={earlier} />
+      ) : (
+        <Empty>
+          <Linked
+            href={staffUrl(provider, "/settings")}
+            text={t("There is nothing to book yet. The owner adds it in the <a>settings</a>.")}
+          />
+        </Empty>
+      )}
+    </Page>
+  );
+}
+
 export default function NewBooking() {
   const provider = useProvider();
-  const [{ offer, again }] = useQueryString();
+  const [{ again }] = useQueryString();
   const earlier = useQuery(
     async () => ({ booking: again ? await readBooking(again, provider.id) : undefined }),
     [again],
   );
-  const offers = useOffers();
-  const first =
-    offers.data?.find(({ id }) => id === offer) ??
-    offers.data?.find(one => one.state === "open" && !hasSessions(one)) ??
-    offers.data?.find(({ state }) => state === "open") ??
-    offers.data?.[0];
   return (
-    <Page title={t("New booking")} class="desk-page">
-      <Loaded query={offers}>
-        {all =>
-          first ? (
-            <Loaded query={earlier}>
-              {({ booking }) => <BookingForm key={location.search} offers={all} first={first} earlier={booking} />}
-            </Loaded>
-          ) : (
-            <Empty>
-              <Linked
-                href={staffUrl(provider, "/settings")}
-                text={t("There is nothing to book yet. The owner adds it in the <a>settings</a>.")}
-              />
-            </Empty>
-          )
-        }
-      </Loaded>
-    </Page>
+    <Loaded query={useOffers()}>
+      {offers => (
+        <Loaded query={earlier}>
+          {({ booking }) => <TradeForm key={location.search} offers={offers} earlier={booking} />}
+        </Loaded>
+      )}
+    </Loaded>
   );
 }

@@ -2,6 +2,7 @@
 import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import type { Offer } from "@/api/types";
 import { hasSessions, sessionMinutes } from "@/guest/shared/items";
 import { addDays, addMinutes, clockOf, dayOf, daysFrom, isDay, timeAt, timeAtMinute, today } from "@/lib/dates";
@@ -12,6 +13,7 @@ import { appliesOn } from "@/lib/weekly";
 import { nouns } from "@/owner/parts/nouns";
 import { periodNoun } from "@/owner/parts/words";
 import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
+import { useState } from "preact/hooks";
 import { isByDay, unitWord, type Item, type Period } from "./bookings";
 import { stepMinutes } from "./offers";
 import { PeriodFields } from "./period-fields";
@@ -165,6 +167,8 @@ interface FieldsProps {
 function ItemFields({ item, offers, legend, isBooked, sold, onChange, onRemove }: FieldsProps) {
   const provider = useProvider();
   const free = useFree(item);
+  const seesMoney = useSeesMoney();
+  const [wasAgreed] = useState(item.agreed_price_minor !== undefined);
   const offer = offers.find(({ id }) => id === item.offer);
   if (!offer) return null;
   const word = unitWord(provider);
@@ -226,14 +230,16 @@ function ItemFields({ item, offers, legend, isBooked, sold, onChange, onRemove }
             />
           </div>
         ) : null}
-        <div class="desk-wide">
-          <MoneyField
-            label={t("Agreed price per {noun}", offer.bucket_kind === "pool" ? nouns.unit() : periodNoun(offer))}
-            currency={offer.currency}
-            value={item.agreed_price_minor}
-            onChange={agreed_price_minor => change({ agreed_price_minor })}
-          />
-        </div>
+        {seesMoney && (wasAgreed || !offer.slot_minutes || (isBooked && offer.kind !== "table")) && (
+          <div class="desk-wide">
+            <MoneyField
+              label={t("Agreed price per {noun}", offer.bucket_kind === "pool" ? nouns.unit() : periodNoun(offer))}
+              currency={offer.currency}
+              value={item.agreed_price_minor}
+              onChange={agreed_price_minor => change({ agreed_price_minor })}
+            />
+          </div>
+        )}
       </div>
       <div class="row">
         <Extras item={item} offer={offer} sold={sold} onChange={change} />

@@ -14,6 +14,10 @@ export type Quote = Result<"post", "/v1/reservations/quote">;
 export const currentQuote = (query: Query<Quote | undefined>) =>
   query.loading || query.error !== undefined ? undefined : query.data;
 
+/** Empty if nothing goes back, or the server cannot tell. */
+export const refundText = ({ refund_minor, currency }: Pick<Quote, "refund_minor" | "currency">) =>
+  refund_minor ? t("{amount} goes back to the guest.", { amount: money(refund_minor, currency) }) : "";
+
 export const Sum = (props: { name: string; minor: number; currency: string; total?: boolean }) => (
   <>
     <dt class={props.total ? "folio-total" : undefined}>{props.name}</dt>
@@ -49,6 +53,9 @@ export function ChangeSums({
       {before.unowed_tax_minor !== undefined && (
         <Sum name={t("City tax for unused nights")} minor={-before.unowed_tax_minor} currency={before.currency} />
       )}
+      {quote.refund_minor ? (
+        <Sum name={t("Goes back to the guest")} minor={quote.refund_minor} currency={currency} />
+      ) : null}
       {quote.due_minor !== undefined && (
         <Sum name={t("New balance")} minor={quote.due_minor} currency={currency} total />
       )}

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useSeesMoney } from "@/api/role";
 import { useQueryString, withQuery } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -57,6 +58,7 @@ export default function Today() {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
   const [task, setTask] = useState<Task | undefined>(undefined);
+  const seesMoney = useSeesMoney();
   const day = useDay();
   const today = useToday();
   const worded = lists().map(one => ({ ...one, ...(isVenue(provider) && venueWords()[one.key]) }));
@@ -85,7 +87,7 @@ export default function Today() {
   const rows = dayList ? dayRows : openOf(list.key)?.slice((page - 1) * PAGE_ROWS, page * PAGE_ROWS);
   const save = async () => {
     const all = dayList ? (await readDay(provider.id, day, dayList, 0, Infinity)).rows : openOf(list.key);
-    await saveBookings(`${list.key}-${day}`, all ?? [], provider);
+    await saveBookings(`${list.key}-${day}`, all ?? [], provider, seesMoney);
   };
 
   const urlOf = (key: string) => withQuery(staffUrl(provider, "/today"), { list: key, day: query.day });

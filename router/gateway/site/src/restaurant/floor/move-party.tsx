@@ -2,8 +2,10 @@
 import { useState } from "preact/hooks";
 import { ask, isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
+import { useSeesMoney } from "@/api/role";
+import { refundText } from "@/desk/shared/quote";
 import { addMinutes, clockOf } from "@/lib/dates";
-import { t } from "@/lib/i18n";
+import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -70,6 +72,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
   const provider = useProvider();
   const { zone } = provider;
   const { item, reservation } = party;
+  const seesMoney = useSeesMoney();
   const { draft, change, bind } = useDraft({
     day: covers.day,
     time: clockOf(party.from, zone),
@@ -99,10 +102,14 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
       waive_fee: draft.waive_fee || undefined,
       usual_terms: Date.parse(from) !== Date.parse(party.from) || draft.people !== item.people || undefined,
     };
-    const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
+    const quote = await ask("/v1/reservations/{id}/move/quote", { id }, request);
+    const { total_minor, fee_minor, currency } = quote;
     const fee =
       fee_minor > 0 ? ` ${t("The change costs a fee of {amount}.", { amount: money(fee_minor, currency) })}` : "";
-    const text = t("The total is now {amount}.{fee}", { amount: money(total_minor, currency), fee });
+    const text = sentences(
+      t("The total is now {amount}.{fee}", { amount: money(total_minor, currency), fee }),
+      refundText(quote),
+    );
     const costs = total_minor !== before || fee_minor > 0;
     if (costs && !(await confirm({ title: t("The price changes"), text, button: t("Change the booking") }))) return;
     const expected = { expected_total_minor: total_minor, expected_fee_minor: fee_minor };
@@ -127,7 +134,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
         <NumberField label={t("Guests")} min={1} value={draft.people} onChange={resize} />
         <SelectField label={t("Size of table")} options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
       </div>
-      {reservation.total_minor > 0 && <Checkbox label={t("Waive the fee")} {...bind("waive_fee")} />}
+      {seesMoney && reservation.total_minor > 0 && <Checkbox label={t("Waive the fee")} {...bind("waive_fee")} />}
     </Form>
   );
 }

@@ -8,7 +8,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { AssignTables, ChangeParty } from "./move-party";
 import { tablesText, type Party, type Service } from "./service";
-import { attend, decide, NextStep, SeatsBadge, StageBadge } from "./steps";
+import { attend, decide, NextStep, OrderLink, SeatsBadge, StageBadge } from "./steps";
 
 export function PartyDialog({ party, service, onClose }: { party: Party; service: Service; onClose: () => void }) {
   const provider = useProvider();
@@ -64,6 +64,7 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
       {note && <p class="notice warning user-text">{note}</p>}
       <div class="row">
         <NextStep party={party} onDone={onClose} />
+        {service.hasMenu && <OrderLink party={party} />}
         {isActive && party.assignment && toggle("tables", t("Move or join tables"))}
         {isActive && toggle("booking", t("Change time or size"))}
         {stage === "confirmed" && (
@@ -80,7 +81,7 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
       {editing === "tables" && <AssignTables party={party} service={service} onDone={onClose} />}
       {editing === "booking" && <ChangeParty party={party} service={service} onDone={onClose} />}
       <a href={staffUrl(provider, `/bookings/${reservation.id}`)}>
-        {t("Open booking {reference} to cancel it or take a payment", { reference: reservation.reference })}
+        {t("Open booking {reference}", { reference: reservation.reference })}
       </a>
     </Dialog>
   );

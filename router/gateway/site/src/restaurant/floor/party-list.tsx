@@ -1,13 +1,15 @@
+import { useSeesMoney } from "@/api/role";
 import type { Reservation } from "@/api/types";
 import { formatClock } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Empty, Table } from "@/ui/page";
 import { tablesText, type Party } from "./service";
-import { NextStep, SeatsBadge, StageBadge } from "./steps";
+import { NextStep, OrderLink, SeatsBadge, StageBadge } from "./steps";
 
 interface Props {
   parties: Party[];
+  hasMenu: boolean;
   zone: string | undefined;
   onOpen: (party: Party) => void;
 }
@@ -20,7 +22,8 @@ const Deposit = ({ reservation: { total_minor, fee_minor, due_minor, currency } 
   </Badge>
 );
 
-export function PartyList({ parties, zone, onOpen }: Props) {
+export function PartyList({ parties, hasMenu, zone, onOpen }: Props) {
+  const seesMoney = useSeesMoney();
   if (parties.length === 0) return <Empty>{t("No parties to show.")}</Empty>;
   return (
     <Table wraps label={t("Parties")}>
@@ -44,7 +47,7 @@ export function PartyList({ parties, zone, onOpen }: Props) {
                 {party.name}
                 {party.item.people && ` (${party.item.people})`}
               </button>
-              {party.hasDeposit && <Deposit reservation={party.reservation} />}
+              {seesMoney && party.hasDeposit && <Deposit reservation={party.reservation} />}
               {party.reservation.note && <small class="user-text">{party.reservation.note}</small>}
             </td>
             <td data-label={t("Table")}>
@@ -54,7 +57,7 @@ export function PartyList({ parties, zone, onOpen }: Props) {
               <StageBadge party={party} />
             </td>
             <td class="number">
-              <NextStep party={party} small />
+              {hasMenu && <OrderLink party={party} small />} <NextStep party={party} small />
             </td>
           </tr>
         ))}

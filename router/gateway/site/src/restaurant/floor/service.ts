@@ -4,6 +4,7 @@ import type { Offer, Reservation, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import type { Tone } from "@/ui/page";
 import { readTableTypes } from "../offers";
+import { sells } from "../trades";
 
 export type Stage = Schemas["PlanStay"]["stage"];
 
@@ -25,6 +26,7 @@ export interface Party {
 export interface Service extends Pick<Schemas["UnitsPlanReply"], "units" | "stays" | "blocks"> {
   types: Offer[];
   parties: Party[];
+  hasMenu: boolean;
   covers: Schemas["TablesCoversReply"];
 }
 
@@ -66,11 +68,12 @@ async function readPlan(provider: string, day: string) {
 }
 
 export async function readService(provider: string, day: string): Promise<Service> {
-  const [types, plan, covers, reservations] = await Promise.all([
+  const [types, plan, covers, reservations, hasMenu] = await Promise.all([
     readTableTypes(provider),
     readPlan(provider, day),
     read("/v1/providers/{provider}/covers", { provider, day }),
     readAll("/v1/reservations", { provider, day, expand: ["offer"] }, page => [page]),
+    sells(provider, "dish"),
   ]);
   // The bookings of an archived size of table are still expected.
   const offers = [...types, ...reservations.flatMap(page => Object.values(page.expanded?.offers ?? {}))];
@@ -81,7 +84,7 @@ export async function readService(provider: string, day: string): Promise<Servic
     .flatMap(reservation => partiesOf(reservation, tables))
     .sort((a, b) => Date.parse(a.from) - Date.parse(b.from) || a.key.localeCompare(b.key));
   const units = ofTables(plan.units).sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
-  return { types, parties, covers, units, stays: ofTables(plan.stays), blocks: ofTables(plan.blocks) };
+  return { types, parties, hasMenu, covers, units, stays: ofTables(plan.stays), blocks: ofTables(plan.blocks) };
 }
 
 export const seatsOf = (unit: Schemas["Unit"], types: Offer[]) =>

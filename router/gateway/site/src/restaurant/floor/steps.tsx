@@ -1,5 +1,7 @@
 // What the host does with a party: seat it, finish it, answer its request.
 import { isRefusal, write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useSeesMoney } from "@/api/role";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useNow } from "@/lib/timers";
@@ -8,14 +10,20 @@ import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toastReply } from "@/ui/toast";
+import { dueOf, readPartyBills, unpaidBills } from "../party/bills";
 import { stageLooks, type Party } from "./service";
 
 const LATE_MS = 15 * 60_000;
 const ASK_EARLY_MS = 180 * 60_000; // earlier than that, the host may have picked the wrong party
 
-export async function attend(party: Party, step: "check-in" | "check-out" | "no-show", done: string) {
+export async function attend(
+  party: Party,
+  step: "check-in" | "check-out" | "no-show",
+  done: string,
+  if_paid?: boolean,
+) {
   const { id, version } = party.reservation;
-  const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version });
+  const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version, if_paid });
   const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: after.version });
   const tables = step === "check-in" && after.assignments?.at(-1)?.units.join(" + ");
   toastReply(after, `${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
@@ -39,20 +47,43 @@ async function seat(party: Party) {
 export const decide = ({ reservation: { id, version } }: Party, decision: "approve" | "decline") =>
   write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
 
-async function finish(party: Party) {
-  const { due_minor, currency } = party.reservation;
-  const title = t("{name} still owes {amount}", { name: party.name, amount: money(due_minor ?? 0, currency) });
-  if (!due_minor || (await confirm({ title, button: t("Finish anyway") })))
-    await attend(party, "check-out", t("finished"));
+async function finish(party: Party, provider: string, seesMoney: boolean) {
+  try {
+    await attend(party, "check-out", t("finished"), seesMoney || undefined);
+  } catch (error) {
+    const isUnpaid = isRefusal(error, "NOT_PAID");
+    if (!isUnpaid && !isRefusal(error, "UPGRADE_PENDING")) throw error;
+    const { id, due_minor, currency } = party.reservation;
+    const due = isUnpaid ? dueOf(unpaidBills(await readPartyBills(id, provider))) : due_minor;
+    const title = t("{name} still owes {amount}", { name: party.name, amount: money(due ?? 0, currency) });
+    if (!due || (await confirm({ title, button: t("Finish anyway") }))) await attend(party, "check-out", t("finished"));
+  }
+}
+
+/** Leads to the menu if the party has ordered nothing yet, and otherwise to its orders and their payment. */
+export function OrderLink({ party: { name, stage, reservation }, small }: { party: Party; small?: boolean }) {
+  const provider = useProvider();
+  if (!useSeesMoney() || stage !== "checked_in") return null;
+  return (
+    <a
+      class={small ? "button small" : "button"}
+      aria-label={t("Order of {name}", { name })}
+      href={staffUrl(provider, `/tables/${reservation.id}`)}
+    >
+      {t("Order")}
+    </a>
+  );
 }
 
 /** The usual next step. Its version makes a second press fail instead of taking the step after it. */
 export function NextStep({ party, small, onDone }: { party: Party; small?: boolean; onDone?: () => void }) {
+  const provider = useProvider();
+  const seesMoney = useSeesMoney();
   const steps: Partial<Record<Party["stage"], [string, () => Promise<unknown>]>> = {
     requested: [t("Approve"), () => decide(party, "approve")],
     confirmed: [t("Seat"), () => seat(party)],
     no_show: [t("Seat"), () => seat(party)],
-    checked_in: [t("Finish"), () => finish(party)],
+    checked_in: [t("Finish"), () => finish(party, provider.id, seesMoney)],
   };
   const step = steps[party.stage];
   if (!step) return null;

@@ -13,12 +13,11 @@ import { matches } from "../menu/menu";
 import { PartyDialog } from "./party-dialog";
 import { PartyList } from "./party-list";
 import { readService, type Party, type Service } from "./service";
-import { TelephoneBooking } from "./telephone-booking";
 import { Timeline } from "./timeline";
 import { WalkInDialog } from "./walk-in";
 import "./floor.css";
 
-type Opened = { party?: string; walkIn?: string[]; booking?: boolean };
+type Opened = { party?: string; walkIn?: string[] };
 
 function Floor({ service, isToday, open }: { service: Service; isToday: boolean; open: (what: Opened) => void }) {
   const provider = useProvider();
@@ -51,7 +50,7 @@ function Floor({ service, isToday, open }: { service: Service; isToday: boolean;
           />
           <Checkbox label={t("Hide finished")} value={Boolean(active)} onChange={on => setQuery({ active: on })} />
         </div>
-        <PartyList parties={parties} zone={provider.zone} onOpen={onOpen} />
+        <PartyList parties={parties} hasMenu={service.hasMenu} zone={provider.zone} onOpen={onOpen} />
       </div>
       <div class="stack">
         <Timeline
@@ -98,9 +97,6 @@ export default function TablesPage() {
       <button type="button" disabled={day === present} onClick={() => show(present)}>
         {t("Today")}
       </button>
-      <button type="button" onClick={() => open({ booking: true })}>
-        {t("Book a table")}
-      </button>
       <button type="button" class="primary" disabled={day !== present} onClick={() => open({ walkIn: [] })}>
         {t("Walk-in")}
       </button>
@@ -114,7 +110,6 @@ export default function TablesPage() {
       <Loaded query={service}>{loaded => <Floor service={loaded} isToday={day === present} open={open} />}</Loaded>
       {data && party && <PartyDialog party={party} service={data} onClose={close} />}
       {data && opened.walkIn && <WalkInDialog service={data} tables={opened.walkIn} onClose={close} />}
-      {opened.booking && <TelephoneBooking day={day} onClose={close} />}
     </Page>
   );
 }

@@ -15,7 +15,7 @@ interface Props {
   request: QuoteRequest;
   quote: QuoteQuery;
   currency: string | undefined;
-  who: Pick<Body<"post", "/v1/orders">, "contact" | "customer">;
+  who: Pick<Body<"post", "/v1/orders">, "contact" | "customer" | "party" | "table">;
   guestKey?: string;
   onPlaced: (order: { id: string; version: number; number?: number }) => void | Promise<void>;
   /** The contact's fields. */
@@ -36,7 +36,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
         ...who,
         accepted_terms: await terms.accepted(),
         address: request.handover === "delivery" ? basket.address : undefined,
-        table: request.handover === "table" ? basket.table : undefined,
+        table: request.handover === "table" ? (who.table ?? basket.table) : undefined,
         note: basket.note?.trim() || undefined,
         expected_total_minor: data?.total_minor,
       },
@@ -63,7 +63,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
           onChange={address => change({ address })}
         />
       )}
-      {request.handover === "table" && (
+      {request.handover === "table" && !who.party && (
         <TextField
           label={t("Table number")}
           maxLength={40}
@@ -79,7 +79,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
         value={basket.note}
         onChange={note => change({ note })}
       />
-      {currency && (
+      {currency && !who.party && (
         <MoneyField
           label={t("Tip (optional)")}
           currency={currency}

@@ -1,6 +1,6 @@
 // /orders/ID: a guest follows their order.
 import { SaveToAccount } from "@/account/saved";
-import { write } from "@/api/client";
+import { read, write } from "@/api/client";
 import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { businessUrl, staffUrl } from "@/api/provider";
 import { useSession } from "@/api/session";
@@ -10,6 +10,7 @@ import { BookingConversation } from "@/guest/messages/booking-conversation";
 import { Pay } from "@/guest/payment/pay";
 import { PersonalData } from "@/guest/privacy/personal-data";
 import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { MapLink } from "@/ui/map-link";
@@ -28,7 +29,10 @@ function statusText(order: Order): string {
 }
 
 async function cancel({ id, version }: Order) {
-  const text = t("Cancelling is free. Anything that you have paid is refunded.");
+  const { paid_minor, currency } = (await read("/v1/bills/{about}", { about: id })).bill;
+  const text = paid_minor
+    ? t("Cancelling is free, and you get {amount} back.", { amount: money(paid_minor, currency) })
+    : t("Cancelling is free.");
   if (await confirm({ title: t("Cancel this order?"), text, button: t("Cancel the order"), danger: true }))
     await write("post", "/v1/orders/{id}/{event}", { id, event: "cancel" }, { version });
 }

@@ -88,7 +88,9 @@ function StaffOrder({ order }: { order: Order }) {
           <AcceptedTerms terms={order.accepted_terms} />
         </section>
         <div class="stack no-print">
-          {isDesk && <Folio isOrder about={order.id} />}
+          {isDesk && (
+            <Folio isOrder about={order.id} payUrl={order.party && staffUrl(provider, `/tables/${order.party}`)} />
+          )}
           <BookingConversation key={order.id} booking={order} desk={provider} />
           <section class="card stack">
             <h2>{t("Progress")}</h2>

@@ -2,6 +2,7 @@
 import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
+import type { Order } from "@/api/types";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -27,6 +28,46 @@ const states: State[] = [
   "failed",
   "returned",
 ];
+
+export function OrderTable({ label, orders }: { label: string; orders: Order[] }) {
+  const provider = useProvider();
+  return (
+    <Table wraps label={label}>
+      <thead>
+        <tr>
+          <th>{t("Order")}</th>
+          <th>{t("Due ## time")}</th>
+          <th>{t("Status")}</th>
+          <th>{t("Handover")}</th>
+          <th class="number">{t("Total")}</th>
+          <th>{t("Payment")}</th>
+          <th>{t("Dishes")}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {orders.map(order => (
+          <tr key={order.id}>
+            <td class="nowrap">
+              <a class="button quiet small" href={staffUrl(provider, `/orders/${order.id}`)}>
+                {numberOf(order)} {order.contact?.name}
+              </a>
+            </td>
+            <td class="nowrap">{nearTime(order.due_at ?? order.created_at, provider.zone)}</td>
+            <td>
+              <StateBadge order={order} />
+            </td>
+            <td class="nowrap">{destinationOf(order)}</td>
+            <td class="number">{money(order.total_minor, order.currency)}</td>
+            <td>
+              <PaidBadge order={order} />
+            </td>
+            <td class="orders-dishes">{order.lines.map(line => `${line.quantity} ${lineName(line)}`).join(", ")}</td>
+          </tr>
+        ))}
+      </tbody>
+    </Table>
+  );
+}
 
 export default function OrdersPage() {
   const provider = useProvider();
@@ -70,44 +111,7 @@ export default function OrdersPage() {
   return (
     <Page title={t("Orders")} actions={actions}>
       <PagedList pages={pages} empty={find || state ? t("No order matches.") : t("There are no orders yet.")}>
-        {orders => (
-          <Table wraps label={t("All orders")}>
-            <thead>
-              <tr>
-                <th>{t("Order")}</th>
-                <th>{t("Due ## time")}</th>
-                <th>{t("Status")}</th>
-                <th>{t("Handover")}</th>
-                <th class="number">{t("Total")}</th>
-                <th>{t("Payment")}</th>
-                <th>{t("Dishes")}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {orders.map(order => (
-                <tr key={order.id}>
-                  <td class="nowrap">
-                    <a class="button quiet small" href={staffUrl(provider, `/orders/${order.id}`)}>
-                      {numberOf(order)} {order.contact?.name}
-                    </a>
-                  </td>
-                  <td class="nowrap">{nearTime(order.due_at ?? order.created_at, provider.zone)}</td>
-                  <td>
-                    <StateBadge order={order} />
-                  </td>
-                  <td class="nowrap">{destinationOf(order)}</td>
-                  <td class="number">{money(order.total_minor, order.currency)}</td>
-                  <td>
-                    <PaidBadge order={order} />
-                  </td>
-                  <td class="orders-dishes">
-                    {order.lines.map(line => `${line.quantity} ${lineName(line)}`).join(", ")}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </Table>
-        )}
+        {orders => <OrderTable label={t("All orders")} orders={orders} />}
       </PagedList>
     </Page>
   );

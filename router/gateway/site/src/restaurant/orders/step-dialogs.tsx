@@ -6,6 +6,7 @@ import { useRole } from "@/api/role";
 import type { Order } from "@/api/types";
 import { readBill } from "@/desk/money/folio";
 import { TakePayment } from "@/desk/money/take-payment";
+import { refundText } from "@/desk/shared/quote";
 import { addMinutes, clockOf, dayOf, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -66,6 +67,15 @@ export function ReasonDialog({ order, event, text, onClose }: Props) {
     onClose();
   };
   const refunds = event === "decline" || event === "cancel";
+  const role = useRole();
+  const mayReadBill = refunds && (role === "owner" || role === "staff");
+  const bill = useQuery(
+    async () => (mayReadBill ? (await readBill(order.id, order.provider)).bill : undefined),
+    [order.id],
+  ).data;
+  const refund = bill
+    ? refundText({ refund_minor: bill.paid_minor, currency: bill.currency })
+    : order.due_minor === 0 && !mayReadBill && t("The guest gets their money back.");
   return (
     <Dialog title={`${text}: ${numberOf(order)}`} onClose={onClose}>
       <Form onSubmit={send} submit={text} danger>
@@ -85,8 +95,7 @@ export function ReasonDialog({ order, event, text, onClose }: Props) {
           onChange={setNote}
         />
         <p>
-          {t("This cannot be undone.")}{" "}
-          {refunds ? t("Anything that was paid is refunded.") : t("Nothing is refunded automatically.")}
+          {t("This cannot be undone.")} {refunds ? refund : t("Nothing is refunded automatically.")}
         </p>
       </Form>
     </Dialog>

@@ -47,6 +47,7 @@ function restaurantSteps(order: Order): Step[] {
     case "ready":
     case "in_transit":
       if (orderHandover(order) === "delivery") return order.courier ? [] : deliverySteps(order, t("Send out"));
+      if (order.party) return [{ event: "collect", text: t("Serve") }]; // it pays when it leaves
       return [{ event: "collect", text: order.table ? t("Serve") : t("Hand over"), asks: "money" }];
     case "collected":
     case "delivered":
