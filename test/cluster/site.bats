@@ -21,6 +21,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "a restaurant's host, kitchen and couriers" { browse restaurant_staff; }
 
+@test "a party orders and pays at its table" { browse restaurant_party; }
+
 @test "a restaurant's owner: the menu, tables and delivery areas" { browse restaurant_settings; }
 
 @test "a takeaway: delivery zones, tips, codes and refunds" { browse restaurant_takeaway; }
@@ -29,6 +31,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "the desk: guests, groups, history and city tax" { browse desk_guests; }
 @test "the desk: payers, transfers and bad debts" { browse desk_payers; }
+@test "the desk: each trade's form, debtors, and a role without money" { browse desk_trades; }
 @test "the desk: invoices and the export for the accountant" { browse desk_invoices; }
 
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }

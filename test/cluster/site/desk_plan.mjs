@@ -229,7 +229,9 @@ task ("O7: a restaurant takes a booking, sees its covers and sales, and exports 
   await field (page, "Name").fill ("Ann Daly");
   await field (page, "Time").fill ("19:30");
   await field (page, "Guests").fill ("3");
-  await button (page, "Book").click ();
+  await button (page, "Book 19:30 to 21:00").click ();
+  await button (page, "Ann Daly (3)").click ();
+  await page.getByRole ("link", { name: /^Open booking/ }).click ();
   await page.getByText ("19:30 – 21:00 · 90 minutes").waitFor ();
   await checkPage (page, "desk-booking-table");
   await staffPage (page, "Reports");

@@ -74,8 +74,8 @@ task ("R2: seat a walk-in in two taps; take a telephone booking; seat, move, joi
   await press (page, "Seat 3");
   await see (page, "Seated 3 at table 11");
 
-  await press (page, "Book a table");
-  await fill (dialog, { Time: "20:00", Name: "Ann Daly", Telephone: "01632 960001" });
+  await page.getByRole ("link", { name: "New booking" }).click ();
+  await fill (page, { Time: "20:00", Name: "Ann Daly", Telephone: "01632 960001" });
   await checkPage (page, "tables-telephone");
   await press (page, "Book 20:00 to 21:30");
   const ann = partyRow (page, "Ann Daly"), open = () => press (ann, /^Ann Daly/);

@@ -87,8 +87,8 @@ task ("T2: Friday's 00:15 table belongs to Friday, for the guest, the host and t
   }
   const host = await house.staff (`/tables?day=${friday}`);
   await host.getByRole ("button", { name: /Ann Daly \(2\), 0?0:15/ }).waitFor ();
-  await press (host, "Book a table");
-  await enter (dialog (host), { Time: "00:30", Name: "Ben Okri" });
+  await host.getByRole ("link", { name: "New booking" }).click ();
+  await enter (host, { Time: "00:30", Name: "Ben Okri" });
   await host.getByRole ("button", { name: /^Book 0?0:30/ }).click ();
   await see (host, "4 covers");
   await checkPage (host, "venue-late-host");
