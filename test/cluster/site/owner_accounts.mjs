@@ -194,3 +194,30 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   await cluster ("start", "3");
   await page.getByText ("Healthy").waitFor ({ timeout: 60000 });
 });
+
+task ("S8: an administrator finds a business, suspends it and lets it resume", async () => {
+  const name = unique ("Gullrock "), { id } = await hotel ({ name });
+  const isSuspended = async () => "suspended_at" in await api ("GET", `/v1/providers/${id}`);
+  const page = await visit ("/admin/businesses", { user: await account ("admin") });
+  await enter (page, { "Name, address or e-mail": name.toLowerCase () });
+  await press (page, `Suspend ${name}`);
+  await press (page, "Suspend it");
+  await see (page, "Suspended since");
+  await checkPage (page, "admin-suspended");
+  assert.equal (await isSuspended (), true);
+  await page.goto ("/admin/businesses?suspended=true");
+  await press (page, `Resume ${name}`);
+  await see (page, `${name} takes bookings again.`);
+  assert.equal (await isSuspended (), false);
+});
+
+task ("S8: the tiles say that mails are failing when the status does", async () => {
+  const page = await visit ("/admin/cluster", { user: await account ("operator") });
+  // A mail has to fail three times before the cluster reports it, which takes too long.
+  const problems = [{ kind: "mail_failing", severity: "warning", message: "Mail cannot be sent.", advice: "Check the mail server." }];
+  const json = { ...await api ("GET", "/v1/cluster"), healthy: true, activity: { worker_active: true }, problems };
+  await page.route (/\/v1\/cluster\?/, route => route.fulfill ({ json }));
+  await see (page, "Mails are failing.");
+  await see (page, "Healthy, with warnings");
+  assert.equal (await page.getByText ("It sends mails").count (), 0);
+});

@@ -12,6 +12,7 @@ import { Dialog } from "@/ui/dialog";
 import { RadioGroup, SelectField, TextField } from "@/ui/fields";
 import { Loaded, PagedList } from "@/ui/page";
 import { toast } from "@/ui/toast";
+import { FindBusiness } from "./businesses";
 import { AdminPage } from "./frame";
 
 type Application = Schemas["Application"];
@@ -180,7 +181,8 @@ function Content() {
 
 export default function Applications() {
   return (
-    <AdminPage title="New businesses">
+    <AdminPage title="Businesses">
+      <FindBusiness />
       <Content />
     </AdminPage>
   );

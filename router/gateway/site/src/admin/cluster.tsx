@@ -23,7 +23,16 @@ function ageText(ms: number): string {
   return minutes < 48 * 60 ? `${Math.floor(minutes / 60)} hours ago` : `${Math.floor(minutes / (24 * 60))} days ago`;
 }
 
-function Worker({ activity, bad }: { activity: Schemas["ActivityReply"]; bad: boolean }) {
+const workerFaults: [kind: string, text: string][] = [
+  ["mail_failing", "Mails are failing."],
+  ["payments_failing", "Card payments are failing."],
+  ["calendars_failing", "A portal's calendar cannot be fetched."],
+  ["tasks_abandoned", "It has given up some tasks."],
+  ["tasks_waiting", "It is behind with its tasks."],
+];
+
+function Worker({ activity, has }: { activity: Schemas["ActivityReply"]; has: (kind: string) => boolean }) {
+  const faults = workerFaults.filter(([kind]) => has(kind)).map(([, text]) => text);
   const { worker_active, worker_machine, worker_absent_ms } = activity;
   const where = worker_machine ? ` on ${worker_machine}` : "";
   const inactive = worker_absent_ms === undefined ? "Not in use" : "Not running";
@@ -31,10 +40,10 @@ function Worker({ activity, bad }: { activity: Schemas["ActivityReply"]; bad: bo
     <Figure
       title="Worker"
       value={worker_active ? `Running${where}` : inactive}
-      bad={bad}
+      bad={has("worker_down") || faults.length > 0}
       detail={
         worker_active
-          ? "It sends mails, webhooks and card payments."
+          ? faults.join(" ") || "It sends mails, webhooks and card payments."
           : "Mails, webhooks and card payments wait until maitre-worker runs."
       }
     />
@@ -49,11 +58,11 @@ function Figures({ cluster }: { cluster: Schemas["StatusReply"] }) {
     <div class="admin-figures">
       <Figure
         title="Health"
-        value={healthy ? "Healthy" : "Needs attention"}
+        value={healthy ? (problems.length > 0 ? "Healthy, with warnings" : "Healthy") : "Needs attention"}
         bad={!healthy}
         detail={`It survives ${survives}.`}
       />
-      {activity && <Worker activity={activity} bad={has("worker_down")} />}
+      {activity && <Worker activity={activity} has={has} />}
       {activity && (
         <Figure
           title="Last backup"

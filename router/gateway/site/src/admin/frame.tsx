@@ -17,7 +17,7 @@ export function AdminPage({ title, children }: { title: string; children: Compon
     );
   const tabs: [string, string][] = [
     ["/admin", "Accounts"],
-    ["/admin/businesses", pending ? `New businesses (${pending})` : "New businesses"],
+    ["/admin/businesses", pending ? `Businesses (${pending} new)` : "Businesses"],
     ["/admin/problems", "Problems"],
     ["/admin/cluster", "Cluster"],
     ["/admin/live", "Live view"],
