@@ -1,22 +1,18 @@
 // Invitations, and whether the staff need a second factor.
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
-import { roleOf, type Role } from "@/api/role";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { Checkbox, useDraft } from "@/ui/fields";
 import { FormSection } from "../parts/section";
+import { positionOf, positionsAt, type Position } from "../settings/roles";
 
-interface Props {
-  invitations?: Schemas["StaffInvitation"][];
-  roles: [role: Role, name: string, rights: string][];
-}
-
-export function Invitations({ invitations = [], roles }: Props) {
-  const { id, zone } = useProvider();
-  const describe = (role: Role) => roles.find(([value]) => value === role);
+export function Invitations({ invitations = [] }: { invitations?: Schemas["StaffInvitation"][] }) {
+  const provider = useProvider();
+  const { id, zone } = provider;
+  const nameOf = (position: Position) => positionsAt(provider, position).find(([one]) => one === position)?.[1];
   const withdraw = (email: string) => write("post", "/v1/providers/{id}/invitations/withdraw", { id }, { email });
   return (
     <>
@@ -25,7 +21,7 @@ export function Invitations({ invitations = [], roles }: Props) {
           <span class="user-text">
             {t("{email}: {role}, valid until {date}", {
               email: one.email,
-              role: describe(roleOf(one))?.[1] ?? roleOf(one),
+              role: nameOf(positionOf(one)),
               date: formatDay(one.expires_at, zone),
             })}
           </span>

@@ -3,7 +3,6 @@ import { useLoginOptions } from "@/api/login-options";
 import { useNames } from "@/api/names";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { roleFields, roleOf, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
@@ -19,27 +18,12 @@ import { linkWarning } from "../parts/link";
 import { FormSection, Section } from "../parts/section";
 import { Invitations, RequireFactor } from "../privacy/access";
 import { SettingsPage } from "./frame";
-
-const roles = (): [role: Role, name: string, rights: string][] => [
-  ["staff", t("Front desk"), t("Bookings, orders, payments and reports.")],
-  ["waiter", t("Waiter"), t("Tables, bookings, orders and payments. No reports.")],
-  ["housekeeper", t("Housekeeper"), t("Which rooms need cleaning. No names, money or reports.")],
-  ["kitchen", t("Kitchen"), t("Orders and sold-out dishes. No money.")],
-  ["courier", t("Courier"), t("Claims and delivers orders.")],
-  ["owner", t("Owner"), t("Everything, including prices, settings and staff.")],
-];
-
-const kindsOf: Partial<Record<Role, string[]>> = {
-  waiter: ["restaurant", "hotel"],
-  housekeeper: ["hotel"],
-  kitchen: ["restaurant"],
-  courier: ["restaurant"],
-};
-const rolesAt = (kind: string) => roles().filter(([role]) => kindsOf[role]?.includes(kind) ?? true);
+import { positionFields, positionOf, positionsAt, type Position } from "./roles";
 
 function MemberRow({ member: { member, login, since_at, ...rest } }: { member: Schemas["Member"] }) {
-  const role = roleOf(rest);
-  const { id, owner, zone } = useProvider();
+  const role = positionOf(rest);
+  const provider = useProvider();
+  const { id, owner, zone } = provider;
   const session = useSession();
   const { error, run } = useAction();
   const nameOf = useNames();
@@ -51,7 +35,7 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
       : member === owner
         ? t("The main owner")
         : t("Account or API key …{id}", { id: member.slice(-6) });
-  const setRole = async (next: Role) => {
+  const setRole = async (next: Position) => {
     const question = {
       title: t("Give up your role as owner?"),
       text: t("You can then no longer change the settings."),
@@ -68,7 +52,7 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
       "post",
       "/v1/providers/{id}/members",
       { id },
-      { members: [{ ...(login ? { login } : { member }), ...roleFields(next) }] },
+      { members: [{ ...(login ? { login } : { member }), ...positionFields(next) }] },
     );
     toast(t("The role of {name} is changed.", { name }));
   };
@@ -93,7 +77,7 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
           <SelectField
             label={t("Role of {name}", { name })}
             hideLabel
-            options={roles().map(([value, text]) => [value, text])}
+            options={positionsAt(provider, role).map(([value, text]) => [value, text])}
             value={role}
             onChange={next => void run(() => setRole(next))}
           />
@@ -113,8 +97,9 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
 }
 
 function AddMember() {
-  const { id, kind } = useProvider();
-  const { draft, bind, change } = useDraft<{ login: string; role: Role }>({ login: "", role: "staff" });
+  const provider = useProvider();
+  const { id } = provider;
+  const { draft, bind, change } = useDraft<{ login: string; role: Position }>({ login: "", role: "staff" });
   const options = useLoginOptions();
   const mail = options.data?.mail;
   const invites = mail && draft.login.includes("@");
@@ -123,7 +108,7 @@ function AddMember() {
       "post",
       "/v1/providers/{id}/invitations",
       { id },
-      { email: draft.login, ...roleFields(draft.role) },
+      { email: draft.login, ...positionFields(draft.role) },
     );
     toast(t("A link is on its way to {email}.", { email }));
     change({ login: "" });
@@ -134,7 +119,7 @@ function AddMember() {
       "post",
       "/v1/providers/{id}/members",
       { id },
-      { members: [{ login: draft.login, ...roleFields(draft.role) }] },
+      { members: [{ login: draft.login, ...positionFields(draft.role) }] },
     ).catch((error: unknown) => {
       throw isRefusal(error, "NO_USER")
         ? new InputError(
@@ -173,7 +158,7 @@ function AddMember() {
         </div>
         <RadioGroup
           label={t("Role")}
-          options={rolesAt(kind).map(([role, name, rights]) => [
+          options={positionsAt(provider).map(([role, name, rights]) => [
             role,
             <>
               {name}
@@ -199,7 +184,7 @@ function WaiterRights() {
 }
 
 export default function StaffPage() {
-  const { id, kind } = useProvider();
+  const { id } = useProvider();
   const query = useQuery(() => read("/v1/providers/{id}/members", { id }), [id]);
   return (
     <SettingsPage title={t("Staff")}>
@@ -231,7 +216,7 @@ export default function StaffPage() {
             )
           }
         </Loaded>
-        <Invitations invitations={query.data?.invitations} roles={rolesAt(kind)} />
+        <Invitations invitations={query.data?.invitations} />
       </Section>
       <AddMember />
       {query.data?.members.some(({ job }) => job === "waiter") && <WaiterRights />}
