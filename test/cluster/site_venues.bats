@@ -16,6 +16,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "a club: courts, prices, members, series, closures, classes and the diary" { browse venue_club; }
 
+@test "closing a business, an offer or one room, and lists of opening hours" { browse closing; }
+
 # bats test_tags=long
 @test "halls and bands: shared calendars, requests and other dates" { browse venue_events; }
 

@@ -97,27 +97,27 @@ task ("H2: the plan shows locks, blocks, unassigned stays and free counts; rooms
   assert.equal ((await placeOf (eva))[0][0], "12");
 });
 
-task ("H2: courts are booked and moved by the hour", async () => {
-  const club = await business ({ kind: "sports_club", name: "Riverside Tennis" });
-  const page = await club.open ("/plan");
+task ("H2: halls are booked and moved by the hour", async () => {
+  const house = await business ({ kind: "conference_hall", name: "Riverside Studios" });
+  const page = await house.open ("/plan");
   await page.getByText ("once they have names").waitFor ();
   await checkPage (page, "desk-plan-empty");
-  await offer (club.id, "Clay", ["A", "B"], { kind: "sport", bucket_kind: "hour", price_minor: 1200,
+  await offer (house.id, "Studio", ["A", "B"], { kind: "hall", bucket_kind: "hour", price_minor: 1200,
     from: `${date (-2)}T00:00:00Z`, to: `${date (9)}T00:00:00Z` });
   await link (page, "New booking").click ();
   await field (page, "Name").fill ("Ann Daly");
-  await field (page, "Time").fill ("17:00");
+  await field (page, "Time").selectOption ("17:00");
   await field (page, "Minutes").fill ("120");
   await button (page, "Book for £24.00").click ();
   await page.getByText ("17:00 – 19:00 · 2 hours").waitFor ();
   await staffPage (page, "Plan");
-  await drag (page, bar (page, "Ann Daly"), 2, room (page, "Court B"), 1);
+  await drag (page, bar (page, "Ann Daly"), 2, room (page, "Hall B"), 1);
   await button (page, "Move for £24.00").click ();
-  await room (page, "Court B").getByRole ("link", { name: /18:00 – 20:00/ }).waitFor ();
+  await room (page, "Hall B").getByRole ("link", { name: /18:00 – 20:00/ }).waitFor ();
   await checkPage (page, "desk-plan-hours");
   await staffPage (page, "Today");
   await button (page, "Check in: Ann Daly").click ();
-  await told (page, "court B");
+  await told (page, "hall B");
 });
 
 task ("H8: a room is blocked for repair, and dirty rooms are seen and marked clean", async () => {
@@ -128,13 +128,13 @@ task ("H8: a room is blocked for repair, and dirty rooms are seen and marked cle
   await act (ann, "check-in");
   await act (ann, "check-out");
   const page = await inn.open ("/housekeeping");
-  await button (page, "Block a room").click ();
-  await field (page, "Room").selectOption ("12: Double");
-  await field (page, "Nights").fill ("3");
+  await button (page, "Close for a time").click ();
+  await field (page, "What is closed").selectOption ("Room 12");
+  await field (page, "Last night").fill (date (2));
   await field (page, "Reason").fill ("Leaking tap");
   await checkPage (page, "desk-block");
-  await button (page, "Block").click ();
-  await told (page, "Room 12 is blocked. 1 booking moved.");
+  await button (page, "Close and move 1 booking").click ();
+  await told (page, "Closed. 1 booking moved.");
   await row (page, "Blocked: Leaking tap").waitFor ();
   await checkPage (page, "desk-housekeeping");
   await link (page, "To clean (1)").click ();
@@ -145,7 +145,7 @@ task ("H8: a room is blocked for repair, and dirty rooms are seen and marked cle
 
   await link (page, "Room plan").click ();
   await page.getByRole ("button", { name: /^Leaking tap, blocked/ }).click ();
-  await button (page, "Remove the block").click ();
+  await button (page, "Open again").click ();
   await told (page, "Room 12 is on sale again.");
   assert.deepEqual ((await api ("GET", `/v1/providers/${inn.id}/plan`)).blocks, []);
 });
@@ -227,7 +227,7 @@ task ("O7: a restaurant takes a booking, sees its covers and sales, and exports 
 
   await link (page, "New booking").click ();
   await field (page, "Name").fill ("Ann Daly");
-  await field (page, "Time").fill ("19:30");
+  await field (page, "Time").selectOption ("19:30");
   await field (page, "Guests").fill ("3");
   await button (page, "Book").click ();
   await page.getByText ("19:30 – 21:00 · 90 minutes").waitFor ();

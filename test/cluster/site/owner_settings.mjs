@@ -48,9 +48,11 @@ task ("O2: texts, address, tax, short names, mail, photos, hours and closed days
 
   await advanced (page);
   await follow (page, "Opening hours");
-  await enter (page, { "First day": day (20), "Last day": day (21) });
-  await press (page, "Close on these days");
-  await page.getByRole ("cell", { name: "Closed" }).waitFor ();
+  await press (page, "Close for a time");
+  await enter (dialog (page), { "First night": day (20), "Last night": day (21) });
+  await press (page, "Close for this time");
+  const reopen = section (page, "Closed days").getByRole ("button", { name: "Open again" });
+  await see (page, /^Closed\.$/);
   await press (page, "Add hours");
   await press (page, "Mon");
   await save (page, "Weekly hours", { Opens: "18:00", Closes: "02:00" });
@@ -58,8 +60,9 @@ task ("O2: texts, address, tax, short names, mail, photos, hours and closed days
   const { times, exceptions } = (await stored ()).opening;
   assert.deepEqual ([times[0].days.length, times[0].from_minute, times[0].to_minute], [6, 1080, 1560]);
   assert.deepEqual (exceptions, [{ first_day: day (20), last_day: day (21) }]);
-  await page.getByRole ("row", { name: "Closed" }).getByRole ("button").click ();
-  await page.getByRole ("cell", { name: "Closed" }).waitFor ({ state: "detached" });
+  await reopen.click ();
+  await reopen.waitFor ({ state: "detached" });
+  assert.equal ((await stored ()).opening.exceptions, undefined);
 });
 
 task ("O2: rooms, prices, extras, rate plans and terms make up the price of a stay", async () => {

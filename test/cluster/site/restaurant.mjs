@@ -80,7 +80,10 @@ export const press = (scope, name) => button (scope, name).click ();
 export const see = (scope, text) => scope.getByText (text).filter ({ visible: true }).first ().waitFor ();
 export const closed = page => page.getByRole ("dialog").first ().waitFor ({ state: "detached" });
 
-/** Fills fields by their exact labels. */
+/** Fills fields and chooses options by their exact labels. */
 export async function fill (scope, fields) {
-  for (const [label, value] of Object.entries (fields)) await scope.getByLabel (label, { exact: true }).fill (value);
+  for (const [label, value] of Object.entries (fields)) {
+    const field = scope.getByLabel (label, { exact: true });
+    await (await field.evaluate (element => element.tagName === "SELECT") ? field.selectOption (value) : field.fill (value));
+  }
 }

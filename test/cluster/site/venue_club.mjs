@@ -194,7 +194,7 @@ task ("V5: close all courts for rain, see who is affected, and refund them witho
   await see (page, /^Paid$/);
 
   const desk = await club.staff (`/diary?day=${inDays (1)}`);
-  await press (desk, "Close courts");
+  await press (desk, "Close for a time");
   await enter (desk, { Reason: "Rain", From: "14:00" });
   await see (desk, "Close and cancel 2 bookings");
   assert.deepEqual (await dialog (desk).getByRole ("rowheader").allTextContents (), ["Eva Rossi", "Ann Daly"]);
@@ -355,7 +355,7 @@ task ("V4: moving a series leaves each date its own price", async () => {
 });
 
 task ("V9: a booking on a quota's court is in the diary once, and keeps its offer when it is moved", async () => {
-  const club = await tennisClub ();
+  const club = await tennisClub ({ kind: "other" }); // a club has no plan
   const juniors = await offer (club, "Juniors", { kind: "sport", ...inSlots (30), price_minor: 300, people: undefined, capacity: 3, quota: club.courts });
   await book ([slot (juniors, 2, "10:00", "11:00")], undefined, { contact: { name: "Ben Okri" } });
   const desk = await club.staff (`/plan?day=${inDays (2)}`);
@@ -364,7 +364,7 @@ task ("V9: a booking on a quota's court is in the diary once, and keeps its offe
   await button (desk, "Move for £6.00").waitFor ();
   assert.doesNotMatch (await desk.getByRole ("main").innerText (), /another type|Not shown/);
   await press (desk, "Move for £6.00");
-  await group (desk, "Court 2").getByRole ("link", { name: /^Ben Okri/ }).waitFor ();
+  await group (desk, "Unit 2").getByRole ("link", { name: /^Ben Okri/ }).waitFor ();
   await desk.goto (`/staff/${club.id}/diary?day=${inDays (2)}`);
   await desk.getByRole ("link", { name: "10:30–11:30 Ben Okri Court 2" }).click ();
   await seeHeading (desk, "Ben Okri");

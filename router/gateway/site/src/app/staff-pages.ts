@@ -53,7 +53,7 @@ export function staffPages(provider: Provider, role: Role, trades: Trades | unde
         : ["today", "plan", "bookings", "rates"];
   const main = own.toSpliced(1, 0, "messages");
   const all: StaffPage[] = [
-    ...when(!restaurant, "today", ...when(kind !== "band", "plan"), "rates"),
+    ...when(!restaurant, "today", ...when(kind !== "band" && kind !== "sports_club", "plan"), "rates"),
     ...when(kind === "hotel", "housekeeping"),
     ...when(kind === "conference_hall", "members"),
     ...dining,

@@ -5,11 +5,12 @@ import { hasSessions, minutesBetween, timesOf, unitText } from "@/guest/shared/i
 import { withQuery } from "@/lib/address";
 import { addMinutes, clockOf, isDay, timeAtMinute } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { openingOn } from "@/lib/opening";
 import { resourcesOf } from "@/owner/resources/sharing";
 import { Empty, Table } from "@/ui/page";
 import { ms, overlaps, type Unit } from "../plan/model";
 import { stepMinutes } from "../shared/offers";
-import { businessDay, openingOn } from "./business-day";
+import { businessDay } from "./business-day";
 import { entriesOn, EntryCard, timeOn, type Entry } from "./entries";
 
 interface Column {

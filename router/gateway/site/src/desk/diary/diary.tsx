@@ -1,10 +1,9 @@
 // /staff/PROVIDER/diary: the bookings of a club, a hall or a band by day, week and month.
-import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
-import { addDays, daysFrom, daysOfMonth, formatDay, formatMonth, formatShortDay, today, weekdayOf } from "@/lib/dates";
+import { addDays, daysFrom, daysOfMonth, formatDay, formatMonth, formatShortDay, weekdayOf } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { hasDates } from "@/owner/parts/words";
@@ -13,7 +12,8 @@ import { Loaded, Page } from "@/ui/page";
 import { DayPicker, useDay } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
 import { useBusinessToday } from "./business-day";
-import { CloseDialog, closingTitle, Closures } from "./closures";
+import { CloseButton } from "./close-dialog";
+import { Closures } from "./closures";
 import { DiaryDay } from "./day";
 import { entriesOn, EntryCard, readDiary, type Entry } from "./entries";
 import "./diary.css";
@@ -51,7 +51,6 @@ function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
 function DiaryPage({ offers }: { offers: Offer[] }) {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
-  const [closing, setClosing] = useState(false);
   const present = useBusinessToday(provider);
   const day = useDay(present);
   const usual: View = !offers.some(stepMinutes) ? "month" : provider.kind === "sports_club" ? "day" : "week";
@@ -75,14 +74,14 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
         </button>
       ))}
       <DayPicker step={view === "month" ? view : days.length} usual={present} />
-      {offers.length > 0 && <button onClick={() => setClosing(true)}>{closingTitle(provider)}</button>}
+      {offers.length > 0 && <CloseButton day={day} />}
     </>
   );
   return (
     <Page title={t("Diary")} subtitle={subtitle} actions={actions}>
       <ConflictNotice />
       <UnsharedNotice />
-      <Closures offers={offers} />
+      <Closures blocks={diary.data?.blocks} />
       <Loaded query={diary}>
         {({ entries, units }) =>
           view === "day" ? (
@@ -92,13 +91,6 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
           )
         }
       </Loaded>
-      {closing && (
-        <CloseDialog
-          offers={offers}
-          day={day === present ? today(provider.zone) : day}
-          onClose={() => setClosing(false)}
-        />
-      )}
     </Page>
   );
 }

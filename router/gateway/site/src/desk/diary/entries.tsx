@@ -70,7 +70,7 @@ async function readSessions(offer: Offer, days: string[]): Promise<Entry[]> {
   }));
 }
 
-/** The entries in order of time. A single day also has its units and their blocks. */
+/** The entries in order of time. Blocks are entries only in a single day, which has a column for each unit. */
 export async function readDiary({ id, zone }: Provider, offers: Offer[], days: string[]) {
   const [first_day = ""] = days;
   // A hire by the day or a session can take hours of the business day before or after its date.
@@ -79,7 +79,7 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
   const [confirmed, held, plan, ...sessions] = await Promise.all([
     readBookings(id, { ...range, state: "confirmed" }),
     readBookings(id, { ...range, state: "held" }),
-    days.length === 1 ? readPlan({ id, zone }, first_day, 1) : undefined,
+    offers.some(offer => offer.units) ? readPlan({ id, zone }, first_day, days.length) : undefined,
     ...offers.filter(hasSessions).map(offer => readSessions(offer, nearby)),
   ]);
   const blocks = offers.flatMap(offer =>
@@ -94,10 +94,15 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
         units: [unit],
       })),
   );
-  const entries = [...blocks, ...sessions.flat(), ...[...confirmed, ...held].flatMap(entriesOf)];
+  const entries = [
+    ...(days.length === 1 ? blocks : []),
+    ...sessions.flat(),
+    ...[...confirmed, ...held].flatMap(entriesOf),
+  ];
   return {
     entries: entries.sort((a, b) => Number(isDay(b.from)) - Number(isDay(a.from)) || ms(a.from) - ms(b.from)),
     units: plan?.units ?? [],
+    blocks: plan?.blocks,
   };
 }
 

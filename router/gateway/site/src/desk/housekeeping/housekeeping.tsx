@@ -11,7 +11,8 @@ import { ActionButton } from "@/ui/action";
 import { Badge, Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { followArrowKeys } from "../bookings/table";
-import { EndBlock, NewBlock } from "../plan/blocks";
+import { CloseButton } from "../diary/close-dialog";
+import { EndBlock } from "../plan/blocks";
 import { readPlan, type Block, type Plan } from "../plan/model";
 import { byText } from "../shared/bookings";
 import { useToday } from "../shared/days";
@@ -53,7 +54,7 @@ export default function Housekeeping() {
   const today = useToday();
   const [{ show }] = useQueryString();
   const mayBlock = useRole() !== "housekeeper";
-  const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
+  const [block, setBlock] = useState<Block | undefined>(undefined);
   const query = useQuery(() => readPlan(provider, addDays(today, -1), 2), [provider.id, today]);
   const all = query.data ? roomsOf(query.data, today) : [];
   const dirty = all.filter(room => room.dirty);
@@ -69,7 +70,7 @@ export default function Housekeeping() {
   const urlOf = (show?: string) => withQuery(staffUrl(provider, "/housekeeping"), { show });
   const actions = all.length > 0 && (
     <>
-      {mayBlock && <button onClick={() => setBlock("new")}>{t("Block a room")}</button>}
+      {mayBlock && <CloseButton day={today} suggest="unit" />}
       <button onClick={() => print()}>{t("Print")}</button>
       <ExportButton onClick={() => saveCsv(`housekeeping-${today}`, columns(), rooms)} />
     </>
@@ -77,7 +78,7 @@ export default function Housekeeping() {
   return (
     <Page title={t("Housekeeping")} class="desk-page" actions={actions}>
       <Loaded query={query}>
-        {plan => (
+        {() => (
           <>
             <Tabs
               label={t("Rooms")}
@@ -143,8 +144,7 @@ export default function Housekeeping() {
                 </Table>
               </div>
             )}
-            {block === "new" && <NewBlock plan={plan} day={today} onClose={() => setBlock(undefined)} />}
-            {typeof block === "object" && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
+            {block && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
           </>
         )}
       </Loaded>

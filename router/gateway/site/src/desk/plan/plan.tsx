@@ -1,8 +1,8 @@
-// The room plan: rooms by nights, or courts and halls by hours.
-import { useMemo, useState } from "preact/hooks";
+// The room plan: rooms by nights, or halls by hours.
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { useQueryString } from "@/lib/address";
+import { useNavigate, useQueryString, withQuery } from "@/lib/address";
 import { addDays, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { SelectField } from "@/ui/fields";
@@ -11,10 +11,12 @@ import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import type { Offer } from "@/api/types";
+import { CloseButton } from "../diary/close-dialog";
+import { Closures } from "../diary/closures";
 import { stages, unitWord } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
-import { EndBlock, NewBlock } from "./blocks";
+import { EndBlock } from "./blocks";
 import { assignDropped, DropDialog, isHarmless } from "./drop";
 import { Grid } from "./grid";
 import { hourAxis, nightAxis, readPlan, rowsOf, type Block, type Move } from "./model";
@@ -34,7 +36,7 @@ function PlanPage({ views, unitless }: { views: (readonly [number, string])[]; u
   const today = useToday();
   const [days] = views.find(([length]) => length === Number(query.days)) ?? views[1] ?? hourView();
   const [dropped, setDropped] = useState<Move | undefined>(undefined);
-  const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
+  const [block, setBlock] = useState<Block | undefined>(undefined);
   // Guests who leave today have their last night yesterday.
   const [first, length] = day === today && days > 1 ? [addDays(day, -1), days + 1] : [day, days];
   const load = async () => ({ day: first, days: length, plan: await readPlan(provider, first, length) });
@@ -66,11 +68,12 @@ function PlanPage({ views, unitless }: { views: (readonly [number, string])[]; u
       {views.length > 1 && (
         <SelectField label={t("Period")} hideLabel value={days} options={views} onChange={days => setQuery({ days })} />
       )}
-      {shown?.rows.length ? <button onClick={() => setBlock("new")}>{t("Block a {noun}", word)}</button> : null}
+      <CloseButton day={day} suggest="unit" />
     </>
   );
   return (
     <Page title={provider.kind === "hotel" ? t("Room plan") : t("Plan")} actions={actions}>
+      <Closures />
       <div class="stack tight" aria-busy={loaded.loading}>
         <Loaded query={{ ...loaded, data: shown }}>
           {({ rows, axis }) =>
@@ -102,13 +105,12 @@ function PlanPage({ views, unitless }: { views: (readonly [number, string])[]; u
         ) : null}
       </div>
       {dropped && <DropDialog move={dropped} onClose={() => setDropped(undefined)} />}
-      {block === "new" && shown && <NewBlock plan={shown.plan} day={day} onClose={() => setBlock(undefined)} />}
-      {typeof block === "object" && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
+      {block && <EndBlock block={block} onClose={() => setBlock(undefined)} />}
     </Page>
   );
 }
 
-export default function Plan() {
+function Plan() {
   const query = useOffers();
   // A hotel sells nights, so its plan is read while the offers are still on their way.
   const assumed = useProvider().kind === "hotel" && query.loading ? [] : undefined;
@@ -123,4 +125,16 @@ export default function Plan() {
       }}
     </Loaded>
   );
+}
+
+/** A club has one calendar, its diary. Old links to its plan lead there. */
+export default function PlanOrDiary() {
+  const provider = useProvider();
+  const navigate = useNavigate();
+  const [{ day }] = useQueryString();
+  const isClub = provider.kind === "sports_club";
+  useEffect(() => {
+    if (isClub) navigate(withQuery(staffUrl(provider, "/diary"), { day }), true);
+  }, [isClub]);
+  return isClub ? null : <Plan />;
 }

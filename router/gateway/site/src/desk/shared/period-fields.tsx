@@ -1,29 +1,22 @@
 import { useProvider } from "@/api/provider";
 import { addDays, addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { NumberField, TextField } from "@/ui/fields";
+import { NumberField } from "@/ui/fields";
 import type { Period } from "./bookings";
 import { DayField } from "./days";
+import { TimeField } from "./time-field";
 
 interface Props {
   period: Period;
   /** The minutes of one hour or slot. */
   step?: number;
-  /** What the first day and the end of a period of nights are called. */
-  labels?: [string, string];
   /** A date and a number of days, in place of nights. */
   byDay?: boolean;
   onChange: (period: Period) => void;
 }
 
 /** Nights, a time of day, or numbered slots: whichever the period is. A new start keeps the length. */
-export function PeriodFields({
-  period: { from, to },
-  step = 60,
-  labels = [t("Arrival"), t("Departure")],
-  byDay,
-  onChange,
-}: Props) {
+export function PeriodFields({ period: { from, to }, step = 60, byDay, onChange }: Props) {
   const { zone } = useProvider();
   if (from === undefined || to === undefined) return null;
   if (/^\d+$/.test(from)) {
@@ -48,12 +41,12 @@ export function PeriodFields({
         <div class="desk-wide">
           <DayField label={t("Date")} value={dayOf(from, zone)} onChange={day => begin(day, clockOf(from, zone))} />
         </div>
-        <TextField
+        <TimeField
           label={t("Time")}
-          type="time"
-          required
+          day={dayOf(from, zone)}
+          step={step}
           value={clockOf(from, zone)}
-          onChange={clock => clock && begin(dayOf(from, zone), clock)}
+          onChange={clock => begin(dayOf(from, zone), clock)}
         />
         <NumberField
           label={t("Minutes")}
@@ -72,7 +65,7 @@ export function PeriodFields({
     <>
       <div class="desk-wide">
         <DayField
-          label={byDay ? t("Date") : labels[0]}
+          label={byDay ? t("Date") : t("Arrival")}
           value={from}
           onChange={day => onChange({ from: day, to: addDays(day, nights) })}
         />
@@ -87,7 +80,12 @@ export function PeriodFields({
       />
       {!byDay && (
         <div class="desk-wide">
-          <DayField label={labels[1]} min={addDays(from, 1)} value={to} onChange={day => onChange({ from, to: day })} />
+          <DayField
+            label={t("Departure")}
+            min={addDays(from, 1)}
+            value={to}
+            onChange={day => onChange({ from, to: day })}
+          />
         </div>
       )}
     </>

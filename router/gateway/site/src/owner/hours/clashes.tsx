@@ -1,4 +1,4 @@
-// The bookings and orders on days that the owner closes. Closing cancels none of them.
+// The bookings and orders on days whose opening hours end. That cancels none of them.
 import { useState } from "preact/hooks";
 import { readAll } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
@@ -17,13 +17,17 @@ interface Days {
   first_day?: string;
   last_day?: string;
   on?: Weekday[];
+  onlyOrders?: boolean;
 }
 
 /** A hotel's hours are those of its kitchen, so they concern no room. */
 const expectedItems = ({ stage, own, offers }: Booking) =>
   ["held", "requested", "confirmed"].includes(stage) ? own.filter(({ offer }) => offers[offer]?.kind !== "room") : [];
 
-async function readClashes({ id, zone, opening }: Provider, { first_day = today(zone), last_day, on }: Days) {
+async function readClashes(
+  { id, zone, opening }: Provider,
+  { first_day = today(zone), last_day, on, onlyOrders }: Days,
+) {
   const includes = (day = "") =>
     day >= first_day &&
     day <= (last_day ?? day) &&
@@ -36,7 +40,7 @@ async function readClashes({ id, zone, opening }: Provider, { first_day = today(
     const [first, last] = isDay(from) ? [from, addDays(to, -1)] : [dateOf(from, lateMs), dateOf(to, lateMs + 1)];
     return Array.from({ length: daysBetween(first, last) + 1 }, (_, index) => addDays(first, index));
   };
-  const near = await readBookings(id, { first_day, last_day: last_day && addDays(last_day, 1) });
+  const near = onlyOrders ? [] : await readBookings(id, { first_day, last_day: last_day && addDays(last_day, 1) });
   const bookings = near.filter(booking => expectedItems(booking).flatMap(datesOf).some(includes));
   const orders = await readAll("/v1/providers/{id}/due-orders", { id }, page => page.orders);
   return [

@@ -2,6 +2,8 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
+import { CloseButton } from "@/desk/diary/close-dialog";
+import { Closures } from "@/desk/diary/closures";
 import { formatDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
@@ -13,6 +15,7 @@ import { saveProvider } from "../parts/patch";
 import { Advanced, FormSection, Rows, Section } from "../parts/section";
 import { SettingsPage } from "../settings/frame";
 import { Clashes } from "./clashes";
+import { LastSeatingField, USUAL_LAST_SEATING_MINUTES } from "./last-seating";
 import {
   clockText,
   closedWeekdays,
@@ -24,37 +27,51 @@ import {
   type Period,
 } from "./weekly";
 
-/** One entry for each range of days, with all its periods. */
+/** One entry for each range of days with special hours, with all its periods. */
 function rangesOf(exceptions: Schemas["OpeningException"][]) {
   const ranges = new Map<string, { first_day: string; last_day: string; hours: string[] }>();
   for (const { first_day, last_day = first_day, from_minute, to_minute } of exceptions) {
+    if (from_minute === undefined || to_minute === undefined) continue;
     const range = ranges.get(first_day + last_day) ?? { first_day, last_day, hours: [] };
-    const closed = from_minute === undefined || to_minute === undefined;
-    range.hours.push(closed ? t("Closed") : `${clockText(from_minute)}–${clockText(to_minute)}`);
+    range.hours.push(`${clockText(from_minute)}–${clockText(to_minute)}`);
     ranges.set(first_day + last_day, range);
   }
   return [...ranges.values()].sort((a, b) => a.first_day.localeCompare(b.first_day));
 }
 
+function ClosedDays() {
+  const { opening, zone } = useProvider();
+  const closed = (opening?.exceptions ?? []).filter(
+    ({ first_day, last_day = first_day, to_minute }) => to_minute === undefined && last_day >= today(zone),
+  );
+  return (
+    <Section title={t("Closed days")} action={<CloseButton day={today(zone)} />}>
+      <Closures />
+      {closed.map(({ first_day, last_day = first_day }) => (
+        <Clashes key={first_day} first_day={first_day} last_day={last_day} />
+      ))}
+    </Section>
+  );
+}
+
 function SpecialDays() {
   const { id, opening, zone } = useProvider();
-  const blank = { first: "", last: "", periods: [] as Period[] };
+  const blank = { first: "", last: "", periods: [{ opens: "12:00", closes: "16:00" }] as Period[] };
   const { draft, bind, change } = useDraft(blank);
   const ranges = rangesOf(opening?.exceptions ?? []);
   const last = draft.last || draft.first;
   const add = async () => {
-    const hours = draft.periods.length > 0 ? { times: draft.periods.map(minutesOf) } : { closed: true };
     await write(
       "post",
       "/v1/providers/{id}/hours",
       { id },
-      { first_day: draft.first, last_day: draft.last || undefined, ...hours },
+      { first_day: draft.first, last_day: draft.last || undefined, times: draft.periods.map(minutesOf) },
     );
     change(blank);
   };
   return (
     <Section
-      title={t("Closed days and special hours")}
+      title={t("Special hours")}
       help={t("They replace the weekly hours. Existing bookings stay, and are listed here.")}
     >
       {ranges.length > 0 && (
@@ -86,7 +103,7 @@ function SpecialDays() {
         ({ first_day, last_day }) =>
           last_day >= today(zone) && <Clashes key={first_day + last_day} first_day={first_day} last_day={last_day} />,
       )}
-      <Form onSubmit={add} submit={draft.periods.length > 0 ? t("Set these hours") : t("Close on these days")}>
+      <Form onSubmit={add} submit={t("Set these hours")} disabled={draft.periods.length === 0}>
         <div class="owner-fields">
           <TextField label={t("First day")} type="date" required min={today(zone)} {...bind("first")} />
           <TextField
@@ -114,23 +131,29 @@ function SpecialDays() {
 
 export default function HoursPage() {
   const provider = useProvider();
-  const { id, opening, kind } = provider;
-  const { draft, bind } = useDraft({ periods: periodsOf(opening), last_orders_minutes: opening?.last_orders_minutes });
+  const { id, opening, kind, seating } = provider;
+  const { draft, bind } = useDraft({
+    periods: periodsOf(opening),
+    last_orders_minutes: opening?.last_orders_minutes,
+    last_seating_minutes: seating?.last_seating_minutes ?? (opening?.times ? undefined : USUAL_LAST_SEATING_MINUTES),
+  });
+  const seats = kind === "restaurant" || seating !== undefined;
   const [wasClosed] = useState(closedWeekdays(draft.periods));
   const closing = closedWeekdays(draft.periods).filter(day => !wasClosed.includes(day));
   const save = () =>
-    saveProvider(id, { opening: { times: timesOf(draft.periods), last_orders_minutes: draft.last_orders_minutes } });
+    saveProvider(id, {
+      opening: { times: timesOf(draft.periods), last_orders_minutes: draft.last_orders_minutes },
+      ...(seats &&
+        draft.last_seating_minutes !== seating?.last_seating_minutes && {
+          seating: { last_seating_minutes: draft.last_seating_minutes },
+        }),
+    });
   return (
     <SettingsPage title={t("Opening hours")}>
       {kind !== "restaurant" && (
         <p class="notice info">
           {kind === "hotel" || kind === "other" ? (
-            <Linked
-              href={staffUrl(provider, "/rates")}
-              text={t(
-                "These hours limit what is booked by the hour. To stop selling whole days, close the dates under <a>Rates</a>.",
-              )}
-            />
+            t("These hours limit what is booked by the hour.")
           ) : (
             <Linked
               href={staffUrl(provider, "/settings/offers")}
@@ -147,6 +170,7 @@ export default function HoursPage() {
         onSave={save}
       >
         <WeeklyHours {...bind("periods")} />
+        {seats && <LastSeatingField periods={draft.periods} {...bind("last_seating_minutes")} />}
         <p class="muted">{t("Existing bookings stay, even outside new hours. Move or cancel them yourself.")}</p>
         {closing.length > 0 && <Clashes on={closing} />}
         <Advanced about={kind === "restaurant" ? t("last orders") : t("last start")}>
@@ -160,6 +184,7 @@ export default function HoursPage() {
           </div>
         </Advanced>
       </FormSection>
+      <ClosedDays />
       <SpecialDays />
     </SettingsPage>
   );

@@ -1,4 +1,4 @@
-// Nouns that vary within a message: t("Block a {noun}", nouns.room()).
+// Nouns that vary within a message: t("Change {noun}", nouns.room()).
 import { t } from "@/lib/i18n";
 
 export const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { ask, isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
+import { TimeField } from "@/desk/shared/time-field";
 import { addMinutes, clockOf } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -116,7 +117,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
     <Form onSubmit={save} submit={t("Save changes")}>
       <div class="floor-fields">
         <TextField label={t("Day")} type="date" required {...bind("day")} />
-        <TextField label={t("Time")} type="time" required {...bind("time")} />
+        <TimeField label={t("Time")} day={draft.day} {...bind("time")} />
         <NumberField
           label={t("Minutes")}
           hint={t("Default: the turn time")}

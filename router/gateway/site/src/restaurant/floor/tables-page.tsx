@@ -3,6 +3,8 @@ import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { CloseButton } from "@/desk/diary/close-dialog";
+import { Closures } from "@/desk/diary/closures";
 import { useQueryString } from "@/lib/address";
 import { addDays, formatDay, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -104,6 +106,7 @@ export default function TablesPage() {
       <button type="button" class="primary" disabled={day !== present} onClick={() => open({ walkIn: [] })}>
         {t("Walk-in")}
       </button>
+      <CloseButton day={day} suggest="tables" />
     </>
   );
   const covers = data
@@ -111,6 +114,7 @@ export default function TablesPage() {
     : "";
   return (
     <Page title={t("Tables")} subtitle={formatDay(day) + covers} actions={actions}>
+      <Closures blocks={data?.blocks} />
       <Loaded query={service}>{loaded => <Floor service={loaded} isToday={day === present} open={open} />}</Loaded>
       {data && party && <PartyDialog party={party} service={data} onClose={close} />}
       {data && opened.walkIn && <WalkInDialog service={data} tables={opened.walkIn} onClose={close} />}

@@ -2,6 +2,7 @@
 import { read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { TimeField } from "@/desk/shared/time-field";
 import { nightText } from "@/guest/shared/items";
 import { clockOf, formatClock, formatTime, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -88,7 +89,7 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
           <NumberField label={t("Guests")} min={1} max={10000} required {...bind("people")} />
           <NumberField label={t("Minutes")} hint={t("Default: the turn time")} min={1} max={720} {...bind("minutes")} />
           <TextField label={t("Day")} type="date" required {...bind("day")} />
-          <TextField label={t("Time")} type="time" required {...bind("time")} />
+          <TimeField label={t("Time")} day={draft.day} {...bind("time")} />
         </div>
         {at && nightText(at, zone) && <strong>{nightText(at, zone)}</strong>}
         <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />

@@ -7,16 +7,16 @@ import type { Schemas } from "@/api/types";
 import { useQueryString } from "@/lib/address";
 import { addDays, addMinutes, clockOf, formatClock, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { clocksOn } from "@/lib/opening";
 import { SelectField, TextField } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
 import { readTableTypes } from "../offers";
 import { TableCheckout } from "./table-checkout";
-import { clockText, nearest, noTableText, readArrival, startOf, TableTimes } from "./times";
+import { nearest, noTableText, readArrival, startOf, TableTimes } from "./times";
 
 type Found = Schemas["AvailFindTableReply"];
 
 const PARTY_SIZES = Array.from({ length: 20 }, (_, index) => index + 1);
-const QUARTERS = Array.from({ length: 96 }, (_, index) => clockText(index * 15));
 const NEARBY_TIMES = 8;
 
 /** Dinner today, or tomorrow if it is too late for that. */
@@ -128,7 +128,7 @@ export default function TablePage() {
         <SelectField
           label={t("Time")}
           value={time}
-          options={[...new Set([...QUARTERS, time])].sort().map(clock => [clock, formatClock(`${day}T${clock}Z`)])}
+          options={clocksOn(provider, day, 15, time).map(clock => [clock, formatClock(`${day}T${clock}Z`)])}
           onChange={next => setQuery({ time: next })}
         />
       </div>
