@@ -65,7 +65,7 @@ task ("a guest's folded menu counts unread messages", async () => {
 task ("a new hall does not offer guests an hour that has begun", async () => {
   const house = await venue ("conference_hall", { zone }), page = await house.staff ("/settings/offers");
   await press (page, "New hall");
-  await enter (page, { Name: "Barn", "Price per hour": "50" });
+  await enter (page, { Name: "Barn", "Booked by the": "Hour", "Price per hour": "50" });
   await press (page, "Add hall");
   await page.waitForURL (/offers\/\w+/);
   const id = /offers\/(\w+)/.exec (page.url ())[1], now = Date.now ();

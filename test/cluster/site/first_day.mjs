@@ -74,7 +74,7 @@ task ("N6: a hall by the day is not let on a closed weekday", async () => {
   const page = await visit (`/setup/${house.id}?step=hours`, { user: house.user, viewport: phone });
   await press (page, "Mon");
   await press (page, "Save and continue");
-  await enter (page, { Name: "Barn", "Booked by the": "Day", "Price per day": "3000" });
+  await enter (page, { Name: "Barn", "Booked by the": "Day", "Flat price for the day": "3000" });
   await press (page, "Add hall");
   await see (page, "On sale");
   const [{ id: offer }] = (await api ("GET", `/v1/offers?provider=${house.id}`)).offers;
@@ -115,12 +115,15 @@ task ("O2: closing a date or a weekday lists the guests who are expected then", 
   };
   await press (page, new Date (day (3, zone)).toUTCString ().slice (0, 3));
   assert.deepEqual (await listed ("Weekly hours"), ["Order #1 · Di", "Ann", "Late", "Next week"]);
-  await enter (page, { "First day": day (3, zone) });
-  assert.deepEqual (await listed ("Closed days and special hours"), ["Order #1 · Di", "Ann", "Late"]);
-  await press (page, "Close on these days");
-  await section (page, "Special days").waitFor ();
+  await press (page, "Close for a time");
+  await enter (dialog (page), { "First day": day (3, zone) });
+  await see (dialog (page), "Close and cancel 2 bookings");
+  await see (dialog (page), "These guests are still expected");
+  assert.deepEqual (await dialog (page).getByRole ("link").allInnerTexts (), ["Ann", "Late", "Order #1 · Di"]);
+  await press (page, "Close and cancel 2 bookings");
+  await see (page, "Closed. 2 bookings cancelled.");
   await checkPage (page, "first-closing");
-  assert.deepEqual (await listed ("Closed days and special hours"), ["Order #1 · Di", "Ann", "Late"]);
+  assert.deepEqual (await listed ("Closed days"), ["Order #1 · Di"]);
 });
 
 task ("H2: the guest's own room is not listed as free", async () => {

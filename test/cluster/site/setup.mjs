@@ -1,7 +1,7 @@
 // N6: the guided setup asks what each trade must decide, and sells nothing else.
 import assert from "node:assert/strict";
-import { api, checkPage, task, visit } from "./browser.mjs";
-import { datesOf } from "./guest_town.mjs";
+import { account, api, checkPage, task, visit } from "./browser.mjs";
+import { datesOf, inDays } from "./guest_town.mjs";
 import { dialog, enter, follow, press, saveAll, see } from "./owner_helpers.mjs";
 import { group, venue } from "./venue.mjs";
 
@@ -82,9 +82,54 @@ task ("N6: a restaurant that skips the question does not deliver", async () => {
 
 task ("N6: a hall chooses ninety days without counting hours", async () => {
   const { page, offers } = await begin ("conference_hall", "offers");
-  await enter (page, { Name: "Barn", Cancellation: "Free until 90 days before", "Booked by the": "Day", "Price per day": "3000" });
+  await enter (page, { Name: "Barn", Cancellation: "Free until 90 days before", "Booked by the": "Day", "Flat price for the day": "3000" });
   await checkPage (page, "setup-hall");
   await press (page, "Add hall");
   await see (page, "On sale");
   assert.equal ((await offers ())[0].terms.cancellation[0].hours_before, 2160);
+});
+
+task ("S5: a restaurant that closes at 22:00 seats its last party at 20:30", async () => {
+  const { house, page } = await begin ("restaurant", "hours");
+  await see (page, "Guests can book a table until 20:30.");
+  await checkPage (page, "setup-last-seating");
+  await press (page, "Save and continue");
+  await enter (page, { "Most guests per table": "6", "Table numbers": "1" });
+  await press (page, "Add tables");
+  await see (page, "On sale");
+  const guest = await house.guest (`/table?people=6&day=${inDays (10)}&time=21:45`);
+  await group (guest, "Free times").waitFor ();
+  assert.equal (await group (guest, "Free times").getByRole ("button").last ().innerText (), "20:30");
+  await page.goto (`/staff/${house.id}/settings/hours`);
+  await enter (page, { "Last seating (minutes before closing)": "60" });
+  await saveAll (page);
+  await checkPage (page, "settings-last-seating");
+  await guest.reload ();
+  await see (group (guest, "Free times"), "21:00");
+});
+
+task ("S5: a hall is hired at a flat price unless its owner chooses hours", async () => {
+  const { page, offers } = await begin ("conference_hall", "offers");
+  await enter (page, { Name: "Barn", "Flat price for the day": "1800" });
+  await press (page, "Add hall");
+  await see (page, "On sale");
+  const [{ bucket_kind, price_minor }] = await offers ();
+  assert.deepEqual ([bucket_kind, price_minor], ["night", 180000]);
+});
+
+task ("S3: a club is offered its own roles, and gives one without money", async () => {
+  const club = await venue ("sports_club"), { login } = await account (), page = await club.staff ("/settings/staff");
+  const member = async () => (await api ("GET", `/v1/providers/${club.id}/members`)).members.find (one => one.login === login);
+  await enter (page, { "E-mail or login": login });
+  await page.getByRole ("radio", { name: /^Bookings only/ }).check ();
+  await press (page, "Add to staff");
+  const role = page.getByLabel (`Role of ${login}`);
+  await role.waitFor ();
+  await checkPage (page, "settings-club-roles");
+  assert.deepEqual (await role.getByRole ("option").allTextContents (), ["Front desk", "Bookings only", "Owner"]);
+  assert.equal (await role.getByRole ("option", { selected: true }).innerText (), "Bookings only");
+  assert.equal ((await member ()).without_money, true);
+  await role.selectOption ("Front desk");
+  await see (page, "is changed.");
+  assert.ok (!(await member ()).without_money);
 });

@@ -29,7 +29,7 @@ async function approve (desk) {
 
 task ("V7: one hall is sold by the day and by the hour, whole or in halves, with cleaning time", async () => {
   const hall = await venue ("conference_hall"), owner = await wizard (hall);
-  await add (owner, "hall", { Name: "Great hall", "Booked by the": "Day", "Price per day": "900", "Cleaning after (minutes)": "60" });
+  await add (owner, "hall", { Name: "Great hall", "Booked by the": "Day", "Flat price for the day": "900", "Cleaning after (minutes)": "60" });
   await add (owner, "hall", { Name: "Hourly hall", "Booked by the": "Hour", "Price per hour": "100" });
   for (const Name of ["East", "West"]) await add (owner, "hall", { Name, "Booked by the": "Hour", "Price per hour": "60" }, /part of .* hall/);
   await checkPage (owner, "venue-wizard-hall");
@@ -63,7 +63,7 @@ task ("V7: one hall is sold by the day and by the hour, whole or in halves, with
 task ("V7: a whole hall that is added after its halves takes both", async () => {
   const hall = await venue ("conference_hall");
   await gig (hall, "East", { kind: "hall" });
-  const owner = await wizard (hall), byDay = { "Booked by the": "Day", "Price per day": "400" };
+  const owner = await wizard (hall), byDay = { "Booked by the": "Day", "Flat price for the day": "400" };
   await add (owner, "hall", { Name: "West", ...byDay }, "A separate space");
   await add (owner, "hall", { Name: "Whole", ...byDay }, "All these spaces together");
   const { East, West, Whole } = await offersOf (hall);
@@ -72,7 +72,7 @@ task ("V7: a whole hall that is added after its halves takes both", async () => 
   for (const half of ["East", "West"]) await see (card (page, half), "Sold out");
   const desk = await hall.staff ();
   await press (desk, "Close for a time");
-  for (const name of ["West", "Whole"]) await desk.getByRole ("checkbox", { name }).uncheck ();
+  await enter (desk, { "What is closed": "All of “East”" });
   await see (desk, "This also closes Whole, which");
   await checkPage (desk, "venue-close-part");
 });
@@ -268,7 +268,7 @@ task ("V5: a closure that takes one day of two says that it shortens the booking
   const band = await venue ("band"), evening = await gig (band, "Evening");
   await book ([stay (evening, 20), stay (evening, 22)]);
   const desk = await band.staff (`/diary?view=day&day=${inDays (20)}`);
-  await press (desk, "Take time off");
+  await press (desk, "Close for a time");
   await press (desk, "Close, and shorten or cancel 1 booking");
   await see (desk, "Closed. 1 booking shortened or cancelled.");
 });

@@ -26,7 +26,7 @@ const defaults = (): Record<
   hotel: { kind: "room", period: "night", name: t("Double room"), units: "101-108, 201" },
   restaurant: { kind: "table", period: "slot", name: t("Table for 4"), units: "1-6" },
   sports_club: { kind: "sport", period: "slot", name: t("Tennis court"), units: "1-3" },
-  conference_hall: { kind: "hall", period: "hour", name: t("Great hall") },
+  conference_hall: { kind: "hall", period: "night", name: t("Great hall") },
   band: { kind: "band", period: "night", name: t("An evening of music") },
   other: { kind: "other", period: "night", name: "" },
 });
@@ -70,7 +70,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const isTable = kind === "table";
   const { draft, bind, change } = useDraft<Draft>({
     name: "",
-    period: usual.period === "slot" && !isTable && like?.bucket_kind === "hour" ? "hour" : usual.period,
+    period: (kind === "sport" || kind === "hall") && like?.bucket_kind === "hour" ? "hour" : usual.period,
     currency: likelyCurrency(provider.zone),
     tax_rate: like?.tax_rate,
     people: kind === "room" ? 2 : undefined,
@@ -142,6 +142,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     onAdded(id);
   };
 
+  const isFlat = kind === "hall" && draft.period === "night";
   const unit = unitNoun({ kind });
   return (
     <Form onSubmit={add} submit={isTable ? t("Add tables") : t("Add {noun}", offerNoun(provider))}>
@@ -173,7 +174,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
         )}
         {!isTable && (
           <MoneyField
-            label={t("Price per {noun}", periodNoun(timing))}
+            label={isFlat ? t("Flat price for the day") : t("Price per {noun}", periodNoun(timing))}
+            hint={isFlat ? t("For any number of guests and hours.") : undefined}
             required
             currency={currency}
             {...bind("price_minor")}

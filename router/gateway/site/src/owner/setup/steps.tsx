@@ -8,6 +8,7 @@ import { PartyDeposit } from "@/restaurant/settings/party-deposit";
 import { Form, useAction } from "@/ui/action";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
+import { LastSeatingField, USUAL_LAST_SEATING_MINUTES } from "../hours/last-seating";
 import { periodsOf, timesOf, WeeklyHours } from "../hours/weekly";
 import { NewOffer } from "../offers/new-offer";
 import { OfferTable } from "../offers/offer-table";
@@ -80,11 +81,18 @@ export function DetailsStep({ onNext }: StepProps) {
 }
 
 export function HoursStep({ onNext }: StepProps) {
-  const { id, kind, opening } = useProvider();
+  const { id, kind, opening, seating } = useProvider();
   const usual = [{ opens: kind === "restaurant" ? "12:00" : "08:00", closes: "22:00" }];
   const [periods, setPeriods] = useState(opening?.times ? periodsOf(opening) : usual);
+  const [last_seating_minutes, setLastSeating] = useState<number | undefined>(
+    seating?.last_seating_minutes ?? USUAL_LAST_SEATING_MINUTES,
+  );
+  const seats = kind === "restaurant";
   const save = async () => {
-    await saveProvider(id, { opening: { times: timesOf(periods) } });
+    await saveProvider(id, {
+      opening: { times: timesOf(periods) },
+      ...(seats && { seating: { last_seating_minutes } }),
+    });
     onNext();
   };
   return (
@@ -94,6 +102,9 @@ export function HoursStep({ onNext }: StepProps) {
     >
       <Form onSubmit={save} submit={t("Save and continue")}>
         <WeeklyHours value={periods} onChange={setPeriods} />
+        {seats && (
+          <LastSeatingField required periods={periods} value={last_seating_minutes} onChange={setLastSeating} />
+        )}
       </Form>
     </Section>
   );
