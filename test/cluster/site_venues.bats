@@ -23,4 +23,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "a wedding: free days, other prices, other dates, withdrawals and one conversation" { browse venue_wedding; }
 
 # bats test_tags=long
+@test "a guest's steps: one button to pay, moves without a confirmation, replacements and refunds" { browse guest_steps; }
+
+# bats test_tags=long
 @test "tables: other party sizes, shifts, late nights and deposits" { browse venue_tables; }

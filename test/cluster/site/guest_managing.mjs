@@ -88,11 +88,8 @@ task ("G5: pay the deposits of a hotel and a band, each in full or in part", asy
   const { id } = await book (items, user.token, { mode: "hold" });
   const page = await visitByPhone (`/bookings/${id}`, { user });
   await page.getByLabel ("The full amount of £100.00").check ();
-  for (const amount of ["£100.00", "£150.00"]) {
-    await press (page, `Pay ${amount} from your wallet`);
-    await press (page, `Pay ${amount}`);
-    await page.getByText (`Pay ${amount} from your wallet`).waitFor ({ state: "detached" });
-  }
+  await press (page, "Pay £250.00 from your wallet");
+  await press (page, "Pay £250.00");
   await seeHeading (page, CONFIRMED);
   await see (page, "Pay £350.00 from your wallet");
 });

@@ -128,7 +128,7 @@ task ("V8: request a hall and a band for a free day, pay both deposits, and requ
   for (const desk of desks) await approve (desk);
   await seeHeading (page, "Your request has been approved");
   await checkPage (page, "venue-event-approved");
-  for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+  await payFromWallet (page, "£280.00");
   await seeHeading (page, CONFIRMED);
 
   await press (page, "Change booking");
@@ -139,8 +139,6 @@ task ("V8: request a hall and a band for a free day, pay both deposits, and requ
   await follow (page, "View booking");
   await follow (page, "View request");
   for (const desk of desks) await approve (desk);
-  await press (page, "Move my booking to this date");
-  await press (page, "Confirm the change");
   await see (page, "Your booking has been changed.");
   const { items } = await storedBooking (page);
   assert.deepEqual (items.map (item => [item.from, item.people]), [[inDays (tenth + 10), 80], [inDays (tenth + 10), undefined]]);
@@ -168,8 +166,6 @@ task ("V8: a guest without an account requests another date", async () => {
   await see (desk, /Booked so far: .* 10 .*£500.00/);
   await checkPage (desk, "venue-replaced");
   await approve (desk);
-  await press (page, "Move my booking to this date");
-  await press (page, "Confirm the change");
   await see (page, "Your booking has been changed.");
   assert.equal ((await storedBooking (page)).items[0].from, inDays (tenth + 10));
 });

@@ -1,57 +1,12 @@
 // A wedding: one couple, a hall and a band. Each task runs with the businesses on one shard, and on a shard each.
 import assert from "node:assert/strict";
-import { api, checkPage, task, unique } from "./browser.mjs";
-import { book, fillContact, follow, inDays, offer, press, see, seeHeading, stay, storedBooking, visitByPhone } from "./guest_town.mjs";
+import { api, checkPage, task } from "./browser.mjs";
+import { book, fillContact, follow, inDays, press, see, seeHeading, stay, storedBooking, visitByPhone } from "./guest_town.mjs";
 import { dialog, enter } from "./owner_helpers.mjs";
-import { button, CONFIRMED, date, payFromWallet, tenth, venue, withWallet } from "./venue.mjs";
+import { button, CONFIRMED, date, payFromWallet, tenth } from "./venue.mjs";
+import { APPROVAL, CHANGED, contact, DEPOSIT, deskOf, FEE, offerPrice, REASON, requestAt, wedding, withdraw } from "./wedding.mjs";
 
-const APPROVAL = { policy: { approval: true } }, DEPOSIT = { terms: { deposit: { kind: "percent", value: 20 } } };
-const FEE = { terms: { cancellation: [{ hours_before: 8000, kind: "percent", value: 10 }] } };
-const REASON = "Reason for the guest (optional)", CHANGED = "Your booking has been changed.";
-const contact = { name: "Ann Daly", venue: "The old barn" };
 let spareDay = 100; // a replacement is on sale for one day, so that no other test's search finds it
-
-/** A hall for £900 and a band for £500, both with these terms. */
-async function wedding (apart, terms) {
-  const group = apart ? undefined : unique ("group"), shards = new Set ();
-  async function seller (kind, price_minor, more) {
-    const made = await venue (kind === "hall" ? "conference_hall" : kind, { group });
-    const { shard } = await api ("GET", `/v1/cluster/where?id=${made.id}`);
-    if (apart && shards.has (shard)) return seller (kind, price_minor, more);
-    shards.add (shard);
-    return { ...made, offer: await offer (made, kind === "hall" ? "Barn" : "Evening", { kind, price_minor, capacity: 1, people: undefined, ...more }) };
-  }
-  const hall = await seller ("hall", 90000, terms), band = await seller ("band", 50000, terms), user = await withWallet (200000);
-  async function reserve (mode, day = tenth) {
-    const { id } = await book ([stay (hall.offer, day), stay (band.offer, day)], user.token, { mode, contact, pay_later: mode === "request" || undefined });
-    return visitByPhone (`/bookings/${id}`, { user });
-  }
-  const spare = (kind, day, more) => seller (kind, 40000, { from: inDays (day), to: inDays (day + 1), ...more });
-  return { hall, band, user, reserve, spare };
-}
-
-/** The desk's page of its only booking in this list. */
-async function deskOf (business, list = "/bookings") {
-  const desk = await business.staff (list);
-  await follow (desk, "Ann Daly");
-  return desk;
-}
-const requestAt = business => deskOf (business, "/today?list=requests");
-
-async function offerPrice (desk, price) {
-  await press (desk, "Other price");
-  await enter (desk, { "Agreed price per day": price, [REASON]: "It is high season" });
-  await press (desk, "Send the offer");
-  await see (desk, "Your offer is sent");
-}
-
-async function withdraw (business, open = "Cancel booking", submit = "Cancel the booking") {
-  const desk = await deskOf (business);
-  await press (desk, open);
-  await enter (desk, { [REASON]: "We are ill" });
-  await press (desk, submit);
-  return desk;
-}
 
 async function say (page, text) {
   await enter (page, { "Your message": text });
@@ -103,14 +58,14 @@ for (const apart of [false, true]) {
     await seeHeading (page, "You have been offered another price");
     await see (page, `${band.name} offers £600.00 instead of £500.00.`);
     await check (page, "offered");
-    for (const amount of ["£160.00", "£120.00"]) await payFromWallet (page, amount);
-    await button (page, "Accept and book for £1,400.00").waitFor ();
+    await press (page, "Accept and pay £280.00 from your wallet");
+    await press (page, "Pay £280.00");
+    await seeHeading (page, CONFIRMED);
     await page.reload ();
-    for (const [{ name }, amount] of [[hall, "£160.00"], [band, "£120.00"]]) await see (page, `${name} · Authorised, not yet charged${amount}`);
-    await press (page, "Accept and book for £1,400.00");
+    for (const [{ name }, amount] of [[hall, "£160.00"], [band, "£120.00"]]) await see (page, `Paid to ${name}${amount}`);
     await press (page, "Change booking");
     await date (page, 20).click ();
-    await see (page, "This costs £1,400.00 and needs approval.");
+    await see (page, "The price stays the same.");
     await press (page, "Request this date");
     const host = await requestAt (hall), player = await requestAt (band);
     await see (host, "On the new date: £800.00.");
@@ -145,7 +100,7 @@ for (const apart of [false, true]) {
 
   story ("W3: two missing deposits are paid in the dialog", DEPOSIT, async ({ reserve }) => {
     const page = await reserve ("hold");
-    for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+    await payFromWallet (page, "£280.00");
     await press (page, "Change booking");
     for (const index of [0, 1]) await dialog (page).getByLabel ("Days", { exact: true }).nth (index).selectOption ("2");
     await dialog (page).locator ("[aria-busy=true]").first ().waitFor ({ state: "detached" });
@@ -159,7 +114,7 @@ for (const apart of [false, true]) {
   story ("W4: the band and then the hall withdraw, and others take their place", DEPOSIT, async ({ hall, band, reserve, spare }) => {
     const day = spareDay++, otherBand = await spare ("band", day, APPROVAL), otherHall = await spare ("hall", day);
     const page = await reserve ("hold", day);
-    for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+    await payFromWallet (page, "£280.00");
     await see (page, `Paid to ${band.name}`);
     await withdraw (band);
     for (const text of [`${band.name} has withdrawn.`, "We are ill", "£100.00 is refunded to you.", `What remains: ${hall.name}, for £900.00.`]) await see (page, text);
@@ -237,8 +192,8 @@ for (const apart of [false, true]) {
     await seeHeading (page, "Your request has been approved");
     assert.equal (await page.getByText (/Cancelling costs|If you do not come/).count (), 0);
     await check (page, "waived");
+    await see (page, /Fee for this change\s*£50.00/);
     await press (page, "Move my booking to this date");
-    await press (page, "Confirm the change");
     await see (page, CHANGED);
     assert.equal ((await storedBooking (page)).fee_minor, 5000);
   });
@@ -248,7 +203,7 @@ for (const apart of [false, true]) {
     story (`W4: ${who} joins, and then gets its deposit`, DEPOSIT, async ({ reserve, spare, ...first }) => {
       const day = spareDay++, other = terms ? await spare (kind, day, terms) : first[kind], page = await reserve ("hold", day);
       const look = name => kind === "hall" && check (page, name), due = `Its deposit of ${deposit} is due now.`;
-      for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+      await payFromWallet (page, "£280.00");
       await see (page, `Paid to ${first.band.name}`);
       await withdraw (first[kind]);
       await button (page, terms ? new RegExp (`Select: ${other.name} `) : "Add it again").click ();

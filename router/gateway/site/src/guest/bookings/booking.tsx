@@ -6,13 +6,13 @@ import { linkGuestKey, pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { logouts } from "@/api/login-change";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
 import type { Reservation } from "@/api/types";
 import { useBrand } from "@/app/brand";
 import { isEmbedded } from "@/app/embedded";
 import type { PageProps } from "@/app/routing";
 import { download } from "@/lib/download";
 import { t } from "@/lib/i18n";
-import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
 import { Answers } from "../joint/answers";
@@ -20,109 +20,38 @@ import { BookAgain } from "../joint/book-again";
 import { DepositDialog, DueDeposits, useBillsWithDeposits, type Deposit } from "../joint/deposits";
 import { DifferentDates } from "../joint/different-dates";
 import { BookingConversation } from "../messages/booking-conversation";
-import { payAfterApprovalText, payLaterText, type Bill } from "../payment/bills";
-import { PaidAmounts, PayBills } from "../payment/pay";
+import { guestsDue, type Bill } from "../payment/bills";
 import { PersonalData } from "../privacy/personal-data";
 import { SeriesCard } from "../series/series";
-import { providerOf, providersOf, type Expanded } from "../shared/items";
+import { providersOf, type Expanded } from "../shared/items";
 import { isNotYours, NoAccess } from "../shared/no-access";
-import { Amount, PriceLines } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl, forgetCheckout } from "../shared/unfinished";
 import "./bookings.css";
 import { CancelButton } from "./cancel";
-import { ChangeRequest, PendingChanges } from "./change-request";
+import { ChangeRequest, PendingChanges, useReplaced } from "./change-request";
 import { Details } from "./details";
 import { MoveDialog, useMove } from "./move";
 import { movableItems } from "./move-quote";
-import { needsAcceptance, stageOf } from "./stage";
-import { ConfirmHold, Status, titleOf } from "./status";
+import { Payment } from "./payment";
+import { stageOf } from "./stage";
+import { Status, titleOf } from "./status";
 
 interface Props {
   booking: Reservation;
   expanded: Expanded;
-  bills: Bill[];
+  main: boolean;
+  onMove: () => void;
 }
 
-function Payment({ booking, expanded, bills }: Props) {
-  const { state, items, lines = [], total_minor: total, fee_minor: fee = 0, currency } = booking;
-  const providers = providersOf(items, expanded);
-  const isHold = stageOf(booking) === "held";
-  const isPrepaid = ({ provider }: Bill) =>
-    items.some(item => expanded.offers?.[item.offer]?.policy?.prepaid && providerOf(item, expanded)?.id === provider);
-  const first =
-    state === "held" ? bills.filter(bill => bill.deposit_due_minor || (bill.due_minor && isPrepaid(bill))) : [];
-  const names = Object.fromEntries(
-    providersOf([...items, ...(booking.withdrawn ?? [])], expanded).map(({ id, name }) => [id, name]),
-  );
-  const isPaid = bills.some(bill => bill.authorized_minor > 0);
-  const hasPayments = bills.some(bill => bill.payments.length > 0);
-  const isOver = state !== "held" && state !== "confirmed";
-  if ((isOver || (total === 0 && !isHold)) && !hasPayments && bills.every(bill => !bill.due_minor)) return null;
-  return (
-    <section class="card stack">
-      <h2>{t("Price and payment")}</h2>
-      {!isOver && (
-        <PriceLines
-          offers={expanded.offers}
-          zone={providers[0]?.zone}
-          lines={lines}
-          total={total}
-          currency={currency}
-        />
-      )}
-      {isOver &&
-        lines
-          .filter(line => line.kind === "charge" && !line.voided_at)
-          .map((line, index) => (
-            <dl key={index} class="user-text">
-              <Amount label={line.name} amount={money(line.amount_minor, currency)} />
-            </dl>
-          ))}
-      {fee > 0 && (
-        <dl>
-          <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />
-        </dl>
-      )}
-      {isHold &&
-        needsAcceptance(booking) &&
-        bills
-          .filter(bill => !first.includes(bill))
-          .map(bill => (
-            <PaidAmounts
-              key={`${bill.about} ${bill.provider}`}
-              bill={bill}
-              name={bills.length > 1 ? names[bill.provider ?? ""] : undefined}
-            />
-          ))}
-      {booking.pay_later && stageOf(booking) === "requested" ? (
-        <p>{booking.deposit_minor ? payAfterApprovalText(booking.deposit_minor, currency) : t("Nothing is due.")}</p>
-      ) : first.length > 0 ? (
-        <>
-          {isHold && needsAcceptance(booking) && (
-            <p>{t("Pay first, and then accept here. Nothing is booked until you accept.")}</p>
-          )}
-          <PayBills
-            bills={first}
-            required
-            confirms={isHold && !needsAcceptance(booking)}
-            names={bills.length > 1 ? names : undefined}
-          />
-        </>
-      ) : isHold ? (
-        <ConfirmHold booking={booking} isPaid={isPaid} />
-      ) : (
-        <PayBills
-          bills={bills}
-          later={!isOver && payLaterText(providers)}
-          names={bills.length > 1 ? names : undefined}
-        />
-      )}
-    </section>
-  );
+/** The page's one main action. A hold and a missing deposit have their own button. */
+function useMainAction(booking: Reservation | undefined, bills: Bill[] = []): "pay" | "manage" | undefined {
+  const { cards } = useSession();
+  if (booking?.state === "held" || bills.some(bill => bill.open && bill.deposit_due_minor)) return undefined;
+  return cards && bills.some(bill => guestsDue(bill) > 0) ? "pay" : "manage";
 }
 
-function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove: () => void }) {
+function Actions({ booking, expanded, main, onMove }: Props) {
   const { id, reference = id, cancellation, total_minor: total, currency } = booking;
   const stage = stageOf(booking);
   const zone = providersOf(booking.items, expanded)[0]?.zone;
@@ -145,19 +74,25 @@ function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove:
         />
       )}
       <div class="booking-actions no-print">
-        {stage === "confirmed" && isDated && (
-          <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>
-        )}
-        {stage === "confirmed" && <button onClick={onMove}>{t("Change booking")}</button>}
-        {booking.state !== "held" && stage !== "waiting" && (
-          <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>
-            {t("Receipts and invoices")}
-          </a>
+        {stage === "confirmed" && (
+          <button class={main ? "primary" : undefined} onClick={onMove}>
+            {t("Change booking")}
+          </button>
         )}
         {stage === "cancelled" && (booking.providers ?? booking.withdrawn) && (
-          <BookAgain booking={booking} expanded={expanded} />
+          <BookAgain booking={booking} expanded={expanded} main={main} />
         )}
-        <SaveToAccount booking={id} />
+        <div class="booking-links">
+          {stage === "confirmed" && isDated && (
+            <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>
+          )}
+          {booking.state !== "held" && stage !== "waiting" && (
+            <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>
+              {t("Receipts and invoices")}
+            </a>
+          )}
+          <SaveToAccount booking={id} />
+        </div>
         <CancelButton booking={booking} expanded={expanded} />
       </div>
       {linkGuestKey() && (
@@ -178,6 +113,8 @@ function BookingPage({ id }: { id: string }) {
   const [move, setMove] = useMove(id, query.data);
   const [deposit, setDeposit] = useState<Deposit | undefined>(undefined);
   const stage = query.data && stageOf(query.data);
+  const main = useMainAction(query.data, bills.data);
+  const replaced = useReplaced(query.data);
   useEffect(() => {
     const key = linkGuestKey();
     if (!key || !stage) return;
@@ -194,12 +131,14 @@ function BookingPage({ id }: { id: string }) {
           title={titleOf(booking)}
           subtitle={
             <>
-              {t("Reference")} <strong class="booking-reference">{booking.reference}</strong>
+              {t("Reference")} <strong class="booking-reference">{(replaced ?? booking).reference}</strong>
             </>
           }
         >
           <Status booking={booking} zone={providersOf(booking.items, expanded)[0]?.zone} />
-          {booking.replaces && <ChangeRequest request={booking} expanded={expanded} id={booking.replaces} />}
+          {booking.replaces && (
+            <ChangeRequest request={booking} expanded={expanded} id={booking.replaces} booking={replaced} />
+          )}
           {stage === "confirmed" && <PendingChanges booking={booking} />}
           {stage === "confirmed" && bills.data && (
             <>
@@ -221,10 +160,9 @@ function BookingPage({ id }: { id: string }) {
           {bills.data && booking.answers && (
             <Answers booking={booking} expanded={expanded} bills={bills.data} onMove={setMove} />
           )}
-          <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
+          <div class={booking.state === "held" ? "with-side booking-parts booking-unpaid" : "with-side booking-parts"}>
             <div class="stack">
               <Details booking={booking} expanded={expanded} />
-              {!booking.replaces && <BookingConversation key={id} booking={booking} />}
               {booking.series && !pageGuestKey() && (
                 <SeriesCard
                   id={booking.series}
@@ -235,18 +173,24 @@ function BookingPage({ id }: { id: string }) {
                 />
               )}
             </div>
-            <div class="stack">
+            <div class="stack booking-money">
               <Loaded query={bills}>
                 {all => (
                   <>
                     {stage !== "waiting" && !booking.replaces && (
-                      <Payment booking={booking} expanded={expanded} bills={all} />
+                      <Payment booking={booking} expanded={expanded} bills={all} main={main === "pay"} />
                     )}
-                    <Actions booking={booking} expanded={expanded} onMove={() => setMove(movableItems(booking))} />
+                    <Actions
+                      booking={booking}
+                      expanded={expanded}
+                      main={main === "manage"}
+                      onMove={() => setMove(movableItems(booking))}
+                    />
                   </>
                 )}
               </Loaded>
             </div>
+            {!booking.replaces && <BookingConversation key={id} booking={booking} />}
           </div>
           <PersonalData of={booking} />
         </Page>

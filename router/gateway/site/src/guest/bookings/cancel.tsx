@@ -9,7 +9,7 @@ import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { SeparateBookings } from "../joint/successors";
-import { paidOf, useBills } from "../payment/bills";
+import { goesBackText, paidOf, useBills } from "../payment/bills";
 import type { Expanded } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
@@ -24,7 +24,8 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
   const { id, fee_minor: earlier = 0 } = booking;
   const withoutFee = earlier > 0 ? t("Cancel at no further charge") : t("Cancel free of charge");
   const answer = useQuery(() => answerOf(ask("/v1/reservations/{id}/cancel/quote", { id }, {})), [id]);
-  const paid = useBills(id).data?.reduce((sum, bill) => sum + paidOf(bill), 0) ?? 0;
+  const bills = useBills(id).data ?? [];
+  const paid = bills.reduce((sum, bill) => sum + paidOf(bill), 0);
   const cancel = async (expected_fee_minor: number) => {
     await write("post", "/v1/reservations/{id}/cancel", { id }, { expected_fee_minor });
     onClose();
@@ -34,7 +35,7 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
       <Loaded query={answer}>
         {({ quote, refusal }) => {
           if (!quote) return <ErrorMessage error={refusal} />;
-          const { fee_minor: fee, due_minor: due = 0, currency } = quote;
+          const { fee_minor: fee, due_minor: due = 0, refund_minor: refund = 0, currency } = quote;
           return (
             <Form
               danger
@@ -52,7 +53,7 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
                 {earlier > 0 && <Amount label={t("Fees for earlier changes")} amount={money(earlier, currency)} />}
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
               </dl>
-              <p class="muted">{t("Anything that you have paid beyond what you owe is refunded.")}</p>
+              {refund > 0 && <strong>{goesBackText(refund, currency, bills)}</strong>}
               {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
             </Form>
           );

@@ -5,6 +5,7 @@ import { t } from "@/lib/i18n";
 import { MapLink } from "@/ui/map-link";
 import { ItemSummary, Telephone } from "../shared/item-summary";
 import {
+  allItems,
   dotted,
   offerAsSold,
   providerOf,
@@ -47,7 +48,8 @@ function closureReasons(booking: Reservation, items: Item[], expanded: Expanded)
 }
 
 export function Details({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
-  const { items, stages, contact, note } = booking;
+  const { stages, contact, note } = booking;
+  const items = allItems(booking);
   const withdrawn = booking.withdrawn?.filter(gone => !items.some(item => item.offer === gone.offer)) ?? [];
   const isEnded = booking.state === "cancelled" || booking.state === "released";
   const unitsOf = ({ offer, from = "", to = "" }: Item) =>

@@ -55,7 +55,7 @@ export function EditContact({ booking }: { booking: Reservation }) {
   const [open, setOpen] = useState(false);
   return (
     <div class="no-print">
-      <button class="small" onClick={() => setOpen(true)}>
+      <button class="quiet small" onClick={() => setOpen(true)}>
         {t("Edit contact details")}
       </button>
       {open && <ContactDialog booking={booking} onClose={() => setOpen(false)} />}

@@ -10,7 +10,16 @@ import { dayOf, formatTime, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Empty, Loaded, Page, PagedList, Photo } from "@/ui/page";
-import { countedName, dotted, itemName, providerOf, providersOf, whenText, type Expanded } from "../shared/items";
+import {
+  allItems,
+  countedName,
+  dotted,
+  itemName,
+  providerOf,
+  providersOf,
+  whenText,
+  type Expanded,
+} from "../shared/items";
 import "../shared/shared.css";
 import "./bookings.css";
 import { OrderBadge, StageBadge, stageOf, type Stage } from "./stage";
@@ -36,7 +45,7 @@ const savedRows = (user?: string): Promise<Row[]> =>
 /** Many businesses never check anybody in, so a confirmed booking also becomes a past one by its date. */
 const isUpcoming = (row: Row) =>
   OPEN_STAGES.includes(stageOf(row)) &&
-  row.items.some(item => {
+  allItems(row).some(item => {
     const zone = providerOf(item, row.expanded)?.zone;
     return stageOf(row) !== "confirmed" || !item.to?.includes("-") || dayOf(item.to, zone) >= today(zone);
   });
@@ -66,10 +75,10 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
   <Card
     key={booking.id}
     url={`/bookings/${booking.id}`}
-    providers={providersOf(booking.items, expanded)}
+    providers={providersOf(allItems(booking), expanded)}
     badge={<StageBadge stage={stageOf(booking)} />}
     total={booking.total_minor > 0 ? money(booking.total_minor, booking.currency) : ""}
-    lines={booking.items.map(item => {
+    lines={allItems(booking).map(item => {
       const offer = expanded?.offers?.[item.offer];
       const when = offer?.bucket_kind !== "pool" && whenText(item, offer?.kind, providerOf(item, expanded)?.zone);
       return dotted(itemName(item, offer), when);

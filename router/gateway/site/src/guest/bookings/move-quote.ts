@@ -6,14 +6,17 @@ import { formatClock } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { nearest, noTableText, type TableOption } from "@/restaurant/table/times";
 import { InputError } from "@/ui/refusals";
-import { isTime, type Expanded, type Item } from "../shared/items";
+import { allItems, isTime, type Expanded, type Item } from "../shared/items";
 import { answerOf, type Answer } from "../shared/quote";
 
 // Only staff may send an agreed price. Nights that stay keep theirs anyway.
 export const movableItems = (booking: Reservation): Item[] =>
-  booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
+  allItems(booking).map(item => ({ ...item, agreed_price_minor: undefined }));
 
-export type Price = Pick<Schemas["ReserveQuoteReply"], "total_minor" | "fee_minor" | "due_minor" | "currency">;
+export type Price = Pick<
+  Schemas["ReserveQuoteReply"],
+  "total_minor" | "fee_minor" | "due_minor" | "refund_minor" | "currency"
+>;
 
 export type MoveAnswer = Answer<Schemas["ReserveQuoteReply"]> & {
   /** What to send. */
@@ -50,19 +53,35 @@ const isApproved = async (booking: Reservation, items: Item[]) =>
 export const isAddition = (booking: Reservation, requested: Item[]) =>
   booking.items.every(item => requested.every(({ offer }) => offer !== item.offer));
 
+/** What the booking has once an approved request is applied to it. */
+export const itemsAfter = (booking: Reservation, request: Reservation) => [
+  ...movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer)),
+  ...movableItems(request),
+];
+
+export const hasItemsOf = (booking: Reservation, request: Reservation) =>
+  request.items.every(item => allItems(booking).some(other => isSameTime(item, other)));
+
+/** What the booking's lines come to without those of the offers that a request leaves alone. */
+export const presentPrice = ({ lines = [], total_minor }: Reservation, requested: Item[]) =>
+  lines
+    .filter(line => line.offer && !line.voided_at && !line.included)
+    .filter(line => requested.every(({ offer }) => offer !== line.offer))
+    .reduce((rest, line) => rest - line.amount_minor, total_minor);
+
 const hasAgreedPrice = ({ items, lines = [] }: Reservation, offer: string) =>
   items.some(item => item.offer === offer && item.agreed_price_minor !== undefined) ||
   lines.some(line => line.offer === offer && line.agreed);
 
 /** A missing payment hides the price and any later refusal, so it takes a second quote. */
-async function quoteDirectMove(id: string, items: Item[], unit?: string): Promise<MoveAnswer> {
+export async function quoteDirectMove(id: string, items: Item[], unit?: string): Promise<MoveAnswer> {
   const quote = (as_if_paid?: true) =>
     answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items, unit, as_if_paid }));
   const move = { ...(await quote()), items };
   if (!isRefusal(move.refusal, "NOT_PAID")) return move;
   const { total_minor, fee_minor = 0, currency } = move.refusal.problem;
   const paid = await quote(true).catch((refusal: unknown) => ({ quote: undefined, refusal }));
-  if (paid.quote) return { ...move, price: { ...paid.quote, due_minor: undefined } };
+  if (paid.quote) return { ...move, price: { ...paid.quote, due_minor: undefined, refund_minor: undefined } };
   if (isRefusal(paid.refusal, "UPGRADE_PENDING") && total_minor !== undefined && currency)
     return { ...move, price: { total_minor, fee_minor, currency } };
   return { ...paid, items };

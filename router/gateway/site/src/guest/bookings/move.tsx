@@ -19,7 +19,7 @@ import { venueText } from "../checkout/event";
 import type { Deposit } from "../joint/deposits";
 import { SeparateBookings } from "../joint/successors";
 import { useChangeVenue } from "../joint/venue";
-import type { Bill } from "../payment/bills";
+import { goesBackText, type Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
 import { useAcceptance } from "../privacy/accept";
 import { readExpanded } from "../shared/expand";
@@ -39,7 +39,16 @@ import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
 import { lockedUnit, UnitField } from "../times/unit-field";
-import { isAddition, isSameTime, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
+import {
+  isAddition,
+  isSameTime,
+  movableItems,
+  presentPrice,
+  quoteMove,
+  requestFor,
+  type MoveAnswer,
+  type Price,
+} from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -66,14 +75,26 @@ export function useMove(id: string, booking: Reservation | undefined) {
 export const depositAfterJoiningText = (deposit: number, currency: string) =>
   t("A deposit of {amount} is due once you have added it to your booking.", { amount: money(deposit, currency) });
 
-/** Makes the booking's page open with the move to the dates of an approved request. */
-export function prepareMove(booking: Reservation, request: Reservation) {
-  const kept = movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer));
+/** Makes the booking's page open with the move to these items. */
+export function prepareMove(booking: Reservation, items: Item[]) {
   hasNewWithdrawal(booking);
-  storage.set(storageName(booking.id), JSON.stringify([...kept, ...movableItems(request)]));
+  storage.set(storageName(booking.id), JSON.stringify(items));
 }
 
-function Sums({ booking, price }: { booking: Reservation; price: Price }) {
+/** For a request of other dates, whose price is `total`. */
+export function priceChangeText(booking: Reservation, requested: Item[], total: number): string {
+  const before = presentPrice(booking, requested);
+  if (total === before) return t("The price stays the same.");
+  return t("The price changes from {before} to {after}.", {
+    before: money(before, booking.currency),
+    after: money(total, booking.currency),
+  });
+}
+
+export const afterApprovalText = () =>
+  t("Once the change is approved, we move your booking. If it costs more, we ask you first.");
+
+export function Sums({ booking, price }: { booking: Reservation; price: Price }) {
   const { total_minor: total, due_minor: due, currency } = price;
   const difference = total - booking.total_minor;
   return (
@@ -87,10 +108,11 @@ function Sums({ booking, price }: { booking: Reservation; price: Price }) {
   );
 }
 
-function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: Schemas["ReserveQuoteReply"] }) {
+function NewPrice({ booking, expanded, bills, quote }: Props & { quote: Schemas["ReserveQuoteReply"] }) {
   return (
     <div class="notice stack" role="status">
       <Sums booking={booking} price={quote} />
+      {!!quote.refund_minor && <strong>{goesBackText(quote.refund_minor, quote.currency, bills)}</strong>}
       <Terms
         periods={quote.cancellation}
         lines={quote.lines}
@@ -116,8 +138,7 @@ function Refused({ booking, expanded, refusal, price, bills }: Props & { refusal
         <Sums booking={booking} price={price} />
       </div>
       <p class="notice info">
-        {t("This change must be paid for first. After paying, you come back here to confirm it.")}{" "}
-        {t("The amount includes any fee for the change, which can be as high as the cancellation fee.")}
+        {t("This change must be paid for first. After paying, you come back here to confirm it.")}
       </p>
       <PayBill
         key={provider}
@@ -136,7 +157,7 @@ function possibleFeeText({ cancellation = [], currency }: Reservation) {
     return t("A fee for the change can apply, today at most {fee}. A business can waive its fee.", {
       fee: money(limit, currency),
     });
-  return t("The change fees in your booking's terms apply. They can be as high as the cancellation fee.");
+  return "";
 }
 
 function Outcome({
@@ -159,15 +180,19 @@ function Outcome({
         />
       </>
     );
-  if (quote && answer.isRequest)
+  if (quote && answer.isRequest && isAddition(booking, items))
     return (
       <p class="notice info" role="status">
         {t("This costs {price} and needs approval. You pay nothing now, and decide after the answer.", {
           price: money(quote.total_minor, quote.currency),
         })}{" "}
-        {isAddition(booking, items)
-          ? !!quote.deposit_minor && depositAfterJoiningText(quote.deposit_minor, quote.currency)
-          : possibleFeeText(booking)}
+        {!!quote.deposit_minor && depositAfterJoiningText(quote.deposit_minor, quote.currency)}
+      </p>
+    );
+  if (quote && answer.isRequest)
+    return (
+      <p class="notice info" role="status">
+        {priceChangeText(booking, items, quote.total_minor)} {possibleFeeText(booking)} {afterApprovalText()}
       </p>
     );
   const isTable = booking.items.every(item => expanded.offers?.[item.offer]?.kind === "table");
@@ -177,11 +202,7 @@ function Outcome({
         items.map((item, index) => (
           <strong key={index}>{dotted(partyText(item), whenText(item, "table", zone))}</strong>
         ))}
-      {quote ? (
-        <NewPrice booking={booking} expanded={expanded} quote={quote} />
-      ) : (
-        <Refused {...props} refusal={refusal} price={answer.price} />
-      )}
+      {quote ? <NewPrice {...props} quote={quote} /> : <Refused {...props} refusal={refusal} price={answer.price} />}
     </>
   );
 }
@@ -229,6 +250,7 @@ export function MoveDialog(
       contact: venue ? { ...booking.contact, venue } : booking.contact,
       accepted_terms: await terms.accepted(),
       expected_total_minor: quote?.total_minor,
+      auto_move: !isAddition(booking, quoted) || undefined,
     };
     const made = await write("post", "/v1/reservations", {}, { ...requestFor(booking, quoted), ...details });
     setItems(null);

@@ -9,7 +9,7 @@ export const stageOf = (booking: Reservation): Stage => booking.stage ?? booking
 export const hasAnswer = ({ answers = [] }: Reservation, kind: Schemas["ProviderAnswer"]["kind"]) =>
   answers.some(answer => answer.kind === kind);
 
-/** The hold is not what the guest asked for, so paying does not confirm it. */
+/** The hold is not what the guest asked for, so they must accept it. */
 export const needsAcceptance = (booking: Reservation) =>
   hasAnswer(booking, "offered") || booking.withdrawn !== undefined;
 

@@ -1,14 +1,11 @@
 // Where a booking stands, and the guest's next step.
-import { useEffect } from "preact/hooks";
 import { write } from "@/api/client";
-import { confirmHold } from "@/api/confirm-hold";
 import type { Reservation } from "@/api/types";
 import { formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { money } from "@/lib/money";
 import { useNow } from "@/lib/timers";
 import { ActionButton } from "@/ui/action";
-import { hasAnswer, needsAcceptance, stageOf } from "./stage";
+import { hasAnswer, stageOf } from "./stage";
 
 const EXTEND_BELOW_S = 300;
 
@@ -75,19 +72,6 @@ export function Status({ booking, zone }: { booking: Reservation; zone: string |
     );
   if (booking.replaces) return null;
   if (stage === "expired" || stage === "declined" || stage === "released")
-    return <p class="notice">{t("Nothing is booked. Anything that you have paid for it is returned to you.")}</p>;
+    return <p class="notice">{t("Nothing is booked.")}</p>;
   return null;
-}
-
-/** For a hold that needs no further payment. If the guest has paid for it, they have already said that they want it. */
-export function ConfirmHold({ booking, isPaid }: { booking: Reservation; isPaid: boolean }) {
-  const { id, version, total_minor, currency } = booking;
-  const price = money(total_minor, currency);
-  // If this fails, the button stays and explains it.
-  useEffect(() => void (isPaid && !needsAcceptance(booking) && confirmHold(id, version).catch(() => {})), [isPaid]);
-  return (
-    <ActionButton class="primary wide" onClick={() => confirmHold(id, version)}>
-      {needsAcceptance(booking) ? t("Accept and book for {price}", { price }) : t("Book for {price}", { price })}
-    </ActionButton>
-  );
 }

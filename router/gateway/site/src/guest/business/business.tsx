@@ -16,6 +16,7 @@ import { BasketBar } from "./basket-bar";
 import "./business.css";
 import { Gallery } from "./gallery";
 import { Stays } from "./stays";
+import { Tables } from "./tables";
 import { Times } from "../times/times";
 import { Undated } from "./undated";
 import { FinderLink } from "../joint/finder-link";
@@ -48,6 +49,7 @@ function Offers({ all, basket }: { all: Offer[]; basket: Basket }) {
     return <Empty>{t("Nothing can be booked online here at the moment.")}</Empty>;
   return (
     <>
+      {has("table") && <Tables />}
       {(has("table") || has("dish")) && (
         <div class="business-actions">
           {has("table") && (
@@ -62,10 +64,10 @@ function Offers({ all, basket }: { all: Offer[]; basket: Basket }) {
           )}
         </div>
       )}
-      {!isEmbedded && offers.some(isForEvents) && <FinderLink provider={provider.id} from={from} />}
       {stays.length > 0 && <Stays offers={stays} basket={basket} />}
       {timed.length > 0 && <Times offers={timed} basket={basket} />}
       {undated.length > 0 && <Undated offers={undated} basket={basket} />}
+      {!isEmbedded && offers.some(isForEvents) && <FinderLink provider={provider.id} from={from} />}
     </>
   );
 }
@@ -77,15 +79,17 @@ export default function Business() {
   return (
     <Page title={provider.name} subtitle={!isEmbedded && provider.address && <MapLink address={provider.address} />}>
       <Unfinished />
-      {!isEmbedded && provider.photos && (
-        <Gallery photos={provider.photos} name={provider.name} class="business-cover" />
-      )}
       <div class={isEmbedded ? undefined : "with-side"}>
         <div class="stack">
-          {!isEmbedded && provider.description && <p class="user-text">{provider.description}</p>}
           <Loaded query={offers}>{all => <Offers all={all} basket={basket} />}</Loaded>
         </div>
-        {!isEmbedded && <About />}
+        {!isEmbedded && (
+          <div class="stack">
+            {provider.photos && <Gallery photos={provider.photos} name={provider.name} />}
+            {provider.description && <p class="user-text">{provider.description}</p>}
+            <About />
+          </div>
+        )}
       </div>
       {basket.items.length > 0 && <BasketBar basket={basket} />}
     </Page>

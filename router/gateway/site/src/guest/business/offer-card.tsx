@@ -81,15 +81,13 @@ export function Rate(props: { name: string; description?: string; offer?: Offer;
   );
 }
 
-/** Nobody can wait for more than the offer has. Other obstacles, such as a missing login, are left to the checkout. */
+/** The server says whether waiting can help. A missing login is left to the checkout. */
 function WaitButton({ item, onClick }: { item: Item; onClick: () => void }) {
-  const isSeveral = (item.quantity ?? 1) > 1;
-  const { data: refusal, loading } = useQuery(
-    async () => (isSeveral ? (await answerOf(quoteItems([item], { mode: "waitlist" }))).refusal : undefined),
-    [item],
-  );
-  if (isSeveral && loading) return null;
-  if (isRefusal(refusal, "TOO_MANY")) return <p>{explain(refusal)}</p>;
+  const { data, loading } = useQuery(() => answerOf(quoteItems([item], { mode: "waitlist" })), [item]);
+  const refusal = data?.refusal;
+  if (loading) return null;
+  if (isRefusal(refusal) && refusal.problem.status !== 401 && !isRefusal(refusal, "NO_GUESTS", "GUEST_LIMIT"))
+    return <p>{explain(refusal)}</p>;
   return <button onClick={onClick}>{t("Join the waiting list")}</button>;
 }
 

@@ -11,7 +11,8 @@ import { money } from "@/lib/money";
 import { forgetVisitor, useStored, visitor } from "@/lib/storage";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { TextField } from "@/ui/fields";
-import { Empty, Loaded, Page } from "@/ui/page";
+import { Empty, Loaded, Loading, Page } from "@/ui/page";
+import { JoinOffer, useVacancy } from "../joint/vacancy";
 import { useAcceptance } from "../privacy/accept";
 import { useBasket, type Basket } from "../shared/basket";
 import { isForEvents, providersOf, unitText, type Expanded, type Item } from "../shared/items";
@@ -165,6 +166,12 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
   );
 }
 
+function JoinOrBook(props: { basket: Basket; expanded: Expanded }) {
+  const { data: vacancy, loading } = useVacancy(props.basket, props.expanded);
+  if (loading && vacancy === undefined) return <Loading />;
+  return vacancy ? <JoinOffer {...props} vacancy={vacancy} /> : <CheckoutForm {...props} />;
+}
+
 export default function Checkout() {
   const provider = useProvider();
   const basket = useBasket();
@@ -174,7 +181,7 @@ export default function Checkout() {
     <Page title={t("Complete your booking")}>
       <Unfinished />
       {ids.length > 0 ? (
-        <Loaded query={expanded}>{data => <CheckoutForm basket={basket} expanded={data} />}</Loaded>
+        <Loaded query={expanded}>{data => <JoinOrBook basket={basket} expanded={data} />}</Loaded>
       ) : (
         <Empty>
           <p>{t("You have not selected anything yet.")}</p>

@@ -6,7 +6,16 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import type { Bill } from "../payment/bills";
 import { useProviderNames } from "../shared/expand";
-import { firstDayOf, isForEvents, postpone, providerOf, providersOf, type Expanded, type Item } from "../shared/items";
+import {
+  allItems,
+  firstDayOf,
+  isForEvents,
+  postpone,
+  providerOf,
+  providersOf,
+  type Expanded,
+  type Item,
+} from "../shared/items";
 import { FinderLink } from "./finder-link";
 import { Replacements } from "./replacements";
 
@@ -41,14 +50,20 @@ function refundText(bills: Bill[], currency: string): string {
     .flatMap(bill => [bill.refunding_minor ?? 0, ...bill.payments.map(payment => payment.refunded_minor)])
     .reduce((sum, amount) => sum + amount, 0);
   if (refund > 0) return t("{amount} is refunded to you.", { amount: money(refund, currency) });
-  return bills.some(bill => bill.paid_minor > 0 || bill.owed_minor > 0)
-    ? t("Anything that you have paid beyond what you owe is refunded.")
+  const sum = (amountOf: (bill: Bill) => number) => bills.reduce((total, bill) => total + amountOf(bill), 0);
+  const [paid, owed] = [sum(bill => bill.paid_minor), sum(bill => bill.owed_minor)];
+  return paid > 0 || owed > 0
+    ? t("This business charges you {owed}, and you have paid it {paid}.", {
+        owed: money(owed, currency),
+        paid: money(paid, currency),
+      })
     : t("This business charges you nothing.");
 }
 
 function Withdrawal({ provider, ...props }: Props & { provider: string }) {
   const { booking, expanded, bills } = props;
-  const { state, items, withdrawn = [], currency } = booking;
+  const { state, withdrawn = [], currency } = booking;
+  const items = allItems(booking);
   const remaining = state === "held" || state === "confirmed" ? items : [];
   const offerOf = (item: Item) => expanded.offers?.[item.offer];
   const dayOf = (item: Item) => firstDayOf(item, providerOf(item, expanded)?.zone);

@@ -9,7 +9,7 @@ import { prefillEvent } from "../checkout/event";
 import { useBasket } from "../shared/basket";
 import { providersOf, type Expanded } from "../shared/items";
 
-export function BookAgain({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
+export function BookAgain({ booking, expanded, main }: { booking: Reservation; expanded: Expanded; main: boolean }) {
   const basket = useBasket();
   const navigate = useNavigate();
   const [host] = providersOf(booking.items, expanded);
@@ -20,5 +20,9 @@ export function BookAgain({ booking, expanded }: { booking: Reservation; expande
     prefillEvent(booking.contact);
     navigate(businessUrl(host, "/book"));
   };
-  return <button onClick={checkOut}>{t("Book again")}</button>;
+  return (
+    <button class={main ? "primary" : undefined} onClick={checkOut}>
+      {t("Book again")}
+    </button>
+  );
 }

@@ -1,24 +1,27 @@
 // The businesses that are free in place of one that has withdrawn.
+import { useEffect } from "preact/hooks";
 import { read } from "@/api/client";
-import { isMailLink } from "@/api/guest-key";
+import { pageGuestKey } from "@/api/guest-key";
 import { businessUrl } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
-import type { Reservation, Schemas } from "@/api/types";
+import type { Reservation } from "@/api/types";
 import { useNavigate, withQuery } from "@/lib/address";
 import { clockOf, formatDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { ActionButton } from "@/ui/action";
+import { ActionButton, ErrorMessage, useAction } from "@/ui/action";
 import { PagedList } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { movableItems, quoteMove } from "../bookings/move-quote";
+import { isSameTime, movableItems, quoteMove } from "../bookings/move-quote";
 import { prefillContact } from "../checkout/contact";
 import { prefillEvent, venueText } from "../checkout/event";
 import { useBasket } from "../shared/basket";
+import { readExpanded } from "../shared/expand";
 import { minuteOf } from "../shared/item-fields";
 import { dotted, firstDayOf, isTime, minutesBetween, providerOf, type Expanded, type Item } from "../shared/items";
 import { bookingUrl } from "../shared/unfinished";
 import { readSuccessors } from "./successors";
+import { takeJoining } from "./vacancy";
 import { useChangeVenue } from "./venue";
 
 interface Props {
@@ -28,10 +31,28 @@ interface Props {
   lost: Item;
 }
 
-/** It cannot in another currency, or if it must be asked and the page was opened with a mail's link. */
-async function canJoin({ booking, expanded }: Props, item: Item): Promise<boolean> {
-  const { quote } = await quoteMove(booking, expanded, [...movableItems(booking), item]);
-  return quote?.currency === booking.currency;
+/**
+ * What the item costs in this booking. It cannot join in another currency, if it needs an account that the customer
+ * lacks, or if it must be asked and the page was opened with a mail's link.
+ */
+async function readJoiningPrice({ booking, expanded }: Props, item: Item): Promise<number | undefined> {
+  const { quote, isRequest } = await quoteMove(booking, expanded, [...movableItems(booking), item]);
+  if (quote?.currency !== booking.currency) return undefined;
+  return isRequest ? quote.total_minor : quote.total_minor - booking.total_minor;
+}
+
+/** The business that has withdrawn, at the price that the server keeps for it. */
+function Returning({ name, item, onChoose, ...props }: Props & { name: string; item: Item; onChoose: () => unknown }) {
+  const { data: price } = useQuery(() => readJoiningPrice(props, item), [props.booking.id, item]);
+  return (
+    <p class="muted">
+      {t("Did {name} withdraw by mistake?", { name })}{" "}
+      {price !== undefined && t("Its price is {price}.", { price: money(price, props.booking.currency) })}{" "}
+      <ActionButton class="quiet small" onClick={onChoose}>
+        {t("Add it again")}
+      </ActionButton>
+    </p>
+  );
 }
 
 function FreeOnDay(props: Props & { day: string }) {
@@ -44,30 +65,43 @@ function FreeOnDay(props: Props & { day: string }) {
     ? { from_minute: minuteOf(clockOf(from, providerOf(lost, expanded)?.zone)), minutes: minutesBetween(from, to) }
     : { to };
   const params = { kind, from: day, ...period, people, sort: "price", partial: true, page_size: 6 } as const;
-  const options = { guestKey: isMailLink() ? "" : undefined };
+  // A guest's key would hide the businesses that need an account.
+  const options = { guestKey: "" };
   const gone = booking.answers?.filter(answer => answer.kind === "withdrew").map(answer => answer.provider) ?? [];
   const pages = usePages(
     async page_token => {
       const page = await read("/v1/search", { ...params, page_token }, options);
-      return { ...page, rows: page.results.filter(result => !gone.includes(result.provider)) };
+      const results = page.results.filter(result => !gone.includes(result.provider));
+      const { offers } = pageGuestKey() ? await readExpanded(results.map(({ option }) => option.item.offer)) : {};
+      const needsAccount = (offer: string) => offers !== undefined && !offers[offer]?.policy?.guests;
+      return { ...page, rows: results.map(one => ({ ...one, needsAccount: needsAccount(one.option.item.offer) })) };
     },
     [params, gone],
   );
   const { data: own } = useQuery(() => read("/v1/search", { ...params, provider }, options), [params, provider]);
   const former = own?.results[0];
   const isConfirmed = booking.state === "confirmed";
-  const choose = async ({ provider: id, provider_name: name }: Schemas["AvailResult"], item: Item) => {
-    if (await canJoin(props, item)) return props.onMove([...movableItems(booking), item]);
+  const again = { ...lost, number: undefined, agreed_price_minor: undefined };
+  const choose = async (item: Item) => {
+    if ((await readJoiningPrice(props, item)) !== undefined) return props.onMove([...movableItems(booking), item]);
+    const business = providerOf(item, await readExpanded([item.offer], expanded));
+    if (!business) return;
     basket.set([item]);
     prefillContact(booking.contact);
     if (kind === "band") prefillEvent(booking.contact);
-    navigate(businessUrl({ id }, "/book"));
-    toast(t("{name} gets a booking of its own.", { name }));
+    navigate(businessUrl({ id: business.id }, "/book?separate=true"));
+    toast(t("{name} gets a booking of its own.", { name: business.name }));
   };
+  const picked = useAction();
+  useEffect(() => {
+    const item = takeJoining(booking.id, kind);
+    if (item) void picked.run(() => choose(isSameTime(item, again) ? again : item));
+  }, []);
   return (
     <div class="stack no-print">
       <h3>{t("Free on {day}", { day: formatDay(day) })}</h3>
       {booking.stage === "held" && <p>{t("To add one of these to this booking, first confirm what remains.")}</p>}
+      <ErrorMessage error={picked.error} />
       <PagedList
         pages={pages}
         empty={
@@ -89,11 +123,12 @@ function FreeOnDay(props: Props & { day: string }) {
                       money(result.option.total_minor, result.option.currency),
                     )}
                   </p>
+                  {result.needsAccount && <small>{t("Needs an account, and gets a booking of its own.")}</small>}
                 </div>
                 {isConfirmed && (
                   <ActionButton
                     label={`${t("Select")}: ${dotted(result.provider_name, result.name)}`}
-                    onClick={() => choose(result, result.option.item)}
+                    onClick={() => choose(result.option.item)}
                   >
                     {t("Select")}
                   </ActionButton>
@@ -104,15 +139,7 @@ function FreeOnDay(props: Props & { day: string }) {
         )}
       </PagedList>
       {former && isConfirmed && (
-        <p class="muted">
-          {t("Did {name} withdraw by mistake?", { name: former.provider_name })}{" "}
-          <ActionButton
-            class="quiet small"
-            onClick={() => choose(former, { ...lost, number: undefined, agreed_price_minor: undefined })}
-          >
-            {t("Add it again")}
-          </ActionButton>
-        </p>
+        <Returning {...props} name={former.provider_name} item={again} onChoose={() => choose(again)} />
       )}
     </div>
   );

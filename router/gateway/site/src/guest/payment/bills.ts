@@ -13,6 +13,22 @@ export const isUnderWay = ({ state }: Payment) => state === "created" || state =
 
 export const paidOf = (bill: Bill) => bill.paid_minor + bill.authorized_minor - (bill.refunding_minor ?? 0);
 
+/** Without what a payer with a separate invoice owes. */
+export const guestsDue = ({ due_minor = 0, separate_due_minor = 0 }: Bill) => due_minor - separate_due_minor;
+
+/** It names the card or the wallet only if everything was paid that way. */
+export function goesBackText(refund: number, currency: string, bills: Bill[]): string {
+  const amount = money(refund, currency);
+  const ways = bills
+    .flatMap(bill => bill.payments)
+    .filter(payment => payment.state === "authorized" || payment.captured_minor > payment.refunded_minor)
+    .map(payment => payment.way);
+  const way = new Set(ways).size === 1 && ways[0];
+  if (way === "card") return t("{amount} goes back to your card.", { amount });
+  if (way === "wallet") return t("{amount} goes back to your wallet.", { amount });
+  return t("{amount} is refunded to you.", { amount });
+}
+
 export const payLaterText = (providers: Provider[]) =>
   providers.every(({ kind }) => kind === "hotel")
     ? t("You can pay at the hotel.")

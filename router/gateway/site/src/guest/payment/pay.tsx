@@ -8,18 +8,21 @@ import { useSession } from "@/api/session";
 import { isEmbedded } from "@/app/embedded";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { ActionButton } from "@/ui/action";
+import { useStored } from "@/lib/storage";
+import { ActionButton, ErrorMessage, useAction } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { RadioGroup } from "@/ui/fields";
-import { Loaded } from "@/ui/page";
+import { Loaded, Loading } from "@/ui/page";
 import { dotted } from "../shared/items";
-import { isUnderWay, useBills, type Bill, type Payment } from "./bills";
+import { guestsDue, isUnderWay, useBills, type Bill, type Payment } from "./bills";
 
 interface Options {
   /** The booking or order goes ahead only once it is paid. */
   required?: boolean;
   /** Let the server confirm the hold once it is paid, even if the guest never returns to this page. */
   confirms?: boolean;
+  /** Paying is the page's main action although it is not required. */
+  main?: boolean;
   /** How else to pay if it is not required: "Pay at the hotel". */
   later?: ComponentChildren;
   /** The providers' names by id, for a joint booking. */
@@ -65,17 +68,52 @@ function UnderWay({ payment }: { payment: Payment }) {
   );
 }
 
-/** Without what a payer with a separate invoice owes. */
-const guestsDue = ({ due_minor = 0, separate_due_minor = 0 }: Bill) => due_minor - separate_due_minor;
+/** What one business is about to be paid. */
+interface Share {
+  bill: string;
+  amount: number;
+}
 
-export function PayBill({ bill, required, confirms, later, name }: Options & { bill: Bill; name?: string }) {
+const keyOf = ({ about, provider }: Bill) => `${about} ${provider}`;
+
+interface TogetherProps extends Options {
+  bills: Bill[];
+  /** Names what is paid for and its price. The tab keeps the remaining card payments under it. */
+  subject?: string;
+  /** Paying accepts an offer. This runs before the first payment. */
+  accept?: () => Promise<void>;
+}
+
+/** One button pays all the bills. Each business has its own card page, and the return from one leads to the next. */
+export function PayTogether({ bills, subject, accept, required, main, confirms, later, names }: TogetherProps) {
   const { cards } = useSession();
-  const { about, provider, currency, deposit_due_minor: deposit = 0 } = bill;
-  const due = guestsDue(bill);
+  const currency = bills[0]?.currency ?? "";
   const balance = useWalletBalance(currency);
-  const [inFull, setInFull] = useState(false);
+  const [inFull, setInFull] = useState<string[]>([]);
   const [started, setStarted] = useState<string | undefined>(undefined);
-  const underWay = bill.payments.find(isUnderWay);
+  const [queue, setQueue] = useStored<Share[]>(`paying:${subject ?? ""}`, []);
+  const following = useAction();
+  const underWay = bills.flatMap(bill => bill.payments).find(isUnderWay);
+  const billOf = (share: Share) => bills.find(bill => keyOf(bill) === share.bill);
+
+  /** False if another tab has paid meanwhile. */
+  async function pay(way: "card" | "wallet", share: Share): Promise<boolean> {
+    const bill = billOf(share);
+    if (!bill) return false;
+    const { about, provider } = bill;
+    // An explicit amount is taken even if another tab is paying, so look again first.
+    const { payments } = await read("/v1/bills/{about}", { about });
+    const known = (payment: Payment) => bill.payments.some(({ id }) => id === payment.id);
+    if (payments.some(payment => payment.provider === provider && !known(payment))) {
+      apiEvents.dispatchEvent(new Event("change"));
+      return false;
+    }
+    // The bill of a joint booking's part has an id that the guest's page does not.
+    const return_url = way === "card" ? location.origin + outsidePath() : undefined;
+    const body = { about, provider, way, amount_minor: share.amount, currency, return_url, confirm: confirms };
+    setStarted((await write("post", "/v1/payments", {}, body)).id);
+    return true;
+  }
 
   // Only a payment that was started on this page leads away from it, so that Back and reload stay here.
   const cardPage = underWay?.id === started ? underWay?.action_url : undefined;
@@ -85,26 +123,88 @@ export function PayBill({ bill, required, confirms, later, name }: Options & { b
     location.assign(cardPage);
   }, [cardPage]);
 
+  // The queue begins with the payment that was started last. A declined or cancelled one stays due, which stops it.
+  const [last, next] = queue;
+  const goesOn = Boolean(last && next && !billOf(last) && billOf(next) && !underWay);
+  useEffect(() => {
+    if (!goesOn || !next) return;
+    setQueue(queue.slice(1));
+    void following.run(() => pay("card", next));
+  }, [goesOn]);
+
   if (underWay) return <UnderWay payment={underWay} />;
-  const amount_minor = deposit > 0 && !inFull ? deposit : due;
-  const amount = money(amount_minor, currency);
-  const pay = async (way: "card" | "wallet") => {
-    // An explicit amount is taken even if another tab is paying, so look again first.
-    const { payments } = await read("/v1/bills/{about}", { about });
-    const known = (payment: Payment) => bill.payments.some(({ id }) => id === payment.id);
-    if (payments.some(payment => payment.provider === provider && !known(payment)))
-      return void apiEvents.dispatchEvent(new Event("change"));
-    // The bill of a joint booking's part has an id that the guest's page does not.
-    const return_url = way === "card" ? location.origin + outsidePath() : undefined;
-    const body = { about, provider, way, amount_minor, currency, return_url, confirm: confirms };
-    setStarted((await write("post", "/v1/payments", {}, body)).id);
+  if (goesOn || following.busy) return <Loading />;
+  const shares = bills.map(bill => ({
+    bill: keyOf(bill),
+    amount: (!inFull.includes(keyOf(bill)) && bill.deposit_due_minor) || guestsDue(bill),
+  }));
+  const sum = shares.reduce((total, share) => total + share.amount, 0);
+  const amount = money(sum, currency);
+  const payByCard = async () => {
+    await accept?.();
+    if (subject) setQueue(shares);
+    if (shares[0]) await pay("card", shares[0]);
   };
   const payFromWallet = async () => {
     const title = t("Pay {amount} from your wallet?", { amount });
-    if (await confirm({ title, button: t("Pay {amount}", { amount }) })) await pay("wallet");
+    if (!(await confirm({ title, button: t("Pay {amount}", { amount }) }))) return;
+    await accept?.();
+    setQueue([]);
+    for (const share of shares) if (!(await pay("wallet", share))) return;
   };
-  const hasEnough = balance !== undefined && balance >= amount_minor;
-  const primary = required ? "primary" : "";
+  const hasEnough = balance !== undefined && balance >= sum;
+  const primary = required || main ? "primary" : "";
+  return (
+    <>
+      {bills.map(bill => (
+        <Due
+          key={keyOf(bill)}
+          bill={bill}
+          name={names?.[bill.provider ?? ""]}
+          inFull={inFull.includes(keyOf(bill))}
+          onChange={all => setInFull(all ? [...inFull, keyOf(bill)] : inFull.filter(key => key !== keyOf(bill)))}
+        />
+      ))}
+      {!required && later && <p>{later}</p>}
+      <ErrorMessage error={following.error} />
+      {cards && isEmbedded && (
+        // A processor's page cannot be framed, and it returns to a tab that must know the guest's key.
+        <a class={`button ${primary}`} href={withGuestKey(outsidePath())} target="_blank">
+          {t("Pay by card in a new tab")}
+        </a>
+      )}
+      {cards && !isEmbedded && (
+        <ActionButton class={primary} onClick={payByCard}>
+          {accept ? t("Accept and pay {amount} by card", { amount }) : t("Pay {amount} by card", { amount })}
+        </ActionButton>
+      )}
+      {cards && bills.length > 1 && (
+        <small>{t("Each business has its own payment page. We take you from one to the next.")}</small>
+      )}
+      {hasEnough && (
+        <ActionButton class={cards ? "quiet" : primary} onClick={payFromWallet}>
+          {accept
+            ? t("Accept and pay {amount} from your wallet", { amount })
+            : t("Pay {amount} from your wallet", { amount })}
+        </ActionButton>
+      )}
+      {balance !== undefined && (required || balance > 0) && (
+        <small>
+          {t("Your wallet has {amount}.", { amount: money(balance, currency) })}{" "}
+          {!hasEnough && cards && <a href="/wallet">{t("Top up your wallet")}</a>}
+        </small>
+      )}
+      {required && !cards && !hasEnough && (
+        <p class="notice warning">{t("Cards are not accepted online. Contact the business to pay.")}</p>
+      )}
+    </>
+  );
+}
+
+function Due(props: { bill: Bill; name?: string; inFull: boolean; onChange: (inFull: boolean) => void }) {
+  const { bill, name, inFull, onChange } = props;
+  const { currency, deposit_due_minor: deposit = 0 } = bill;
+  const due = guestsDue(bill);
   return (
     <>
       <p class="row between">
@@ -120,42 +220,20 @@ export function PayBill({ bill, required, confirms, later, name }: Options & { b
         <RadioGroup
           label={t("Pay now")}
           value={inFull ? "all" : "deposit"}
-          onChange={choice => setInFull(choice === "all")}
+          onChange={choice => onChange(choice === "all")}
           options={[
             ["deposit", t("The deposit of {amount}", { amount: money(deposit, currency) })],
             ["all", t("The full amount of {amount}", { amount: money(due, currency) })],
           ]}
         />
       )}
-      {!required && later && <p>{later}</p>}
-      {cards && isEmbedded && (
-        // A processor's page cannot be framed, and it returns to a tab that must know the guest's key.
-        <a class={`button ${primary}`} href={withGuestKey(outsidePath())} target="_blank">
-          {t("Pay by card in a new tab")}
-        </a>
-      )}
-      {cards && !isEmbedded && (
-        <ActionButton class={primary} onClick={() => pay("card")}>
-          {t("Pay {amount} by card", { amount })}
-        </ActionButton>
-      )}
-      {hasEnough && (
-        <ActionButton class={cards ? "" : primary} onClick={payFromWallet}>
-          {t("Pay {amount} from your wallet", { amount })}
-        </ActionButton>
-      )}
-      {balance !== undefined && (required || balance > 0) && (
-        <small>
-          {t("Your wallet has {amount}.", { amount: money(balance, currency) })}{" "}
-          {!hasEnough && cards && <a href="/wallet">{t("Top up your wallet")}</a>}
-        </small>
-      )}
-      {required && !cards && !hasEnough && (
-        <p class="notice warning">{t("Cards are not accepted online. Contact the business to pay.")}</p>
-      )}
     </>
   );
 }
+
+export const PayBill = ({ bill, name, ...options }: Options & { bill: Bill; name?: string }) => (
+  <PayTogether {...options} bills={[bill]} names={{ [bill.provider ?? ""]: name }} />
+);
 
 /** The present page outside the booking form's frame. */
 const outsidePath = () => location.pathname.replace(/^\/embed\/[^/]+/, "");
@@ -192,6 +270,7 @@ export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
 }
 
 export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
+  const firstDue = bills.find(bill => guestsDue(bill) > 0);
   return (
     <>
       {bills.map(bill => {
@@ -199,7 +278,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
         const name = options.names?.[bill.provider ?? ""];
         const last = bill.payments.at(-1);
         return (
-          <div class="stack" key={`${bill.about} ${bill.provider}`}>
+          <div class="stack" key={keyOf(bill)}>
             <PaidAmounts bill={bill} name={name} />
             {paid + authorised + refundedOf(bill) === 0 &&
               bill.due_minor === 0 &&
@@ -207,11 +286,15 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
               last.way !== "desk" && (
                 <p>
                   {last.way === "card"
-                    ? t("Your card was not charged. Your bank may show the reserved amount for a few more days.")
+                    ? t("Your card was not charged. Your bank may show {amount} as reserved for a few more days.", {
+                        amount: money(last.amount_minor, last.currency),
+                      })
                     : t("Your wallet was not charged.")}
                 </p>
               )}
-            {guestsDue(bill) > 0 && <PayBill bill={bill} name={name} {...options} />}
+            {guestsDue(bill) > 0 && (
+              <PayBill bill={bill} name={name} {...options} main={options.main && bill === firstDue} />
+            )}
           </div>
         );
       })}

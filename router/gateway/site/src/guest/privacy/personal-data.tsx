@@ -81,10 +81,10 @@ export function PersonalData({ of: { id, accepted_terms } }: { of: Reservation |
   return (
     <div class="row no-print">
       <AcceptedTerms terms={accepted_terms} />
-      <ActionButton class="small" onClick={async () => downloadJson(await readPersonalData(id), id)}>
+      <ActionButton class="quiet small" onClick={async () => downloadJson(await readPersonalData(id), id)}>
         {t("Download my data")}
       </ActionButton>
-      <ActionButton class="small" onClick={erase}>
+      <ActionButton class="quiet small" onClick={erase}>
         {t("Erase my details")}
       </ActionButton>
     </div>

@@ -26,6 +26,9 @@ export interface Expanded {
   providers?: Partial<Record<string, Provider>>;
 }
 
+/** A joint booking can have more items than its field `items` takes. */
+export const allItems = ({ items, more_items = [] }: Reservation): Item[] => [...items, ...more_items];
+
 export const providerOf = (item: Item, { offers, providers }: Expanded = {}) =>
   providers?.[offers?.[item.offer]?.provider ?? ""];
 

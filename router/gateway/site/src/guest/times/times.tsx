@@ -7,7 +7,7 @@ import { loginUrl, useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { useQueryString } from "@/lib/address";
-import { addDays, daysBetween, formatAs, isDay, today } from "@/lib/dates";
+import { addDays, daysBetween, daysFrom, formatAs, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { Loaded } from "@/ui/page";
 import { explainObstacle } from "@/ui/refusals";
@@ -103,6 +103,18 @@ function Starts({ offer, day, days, basket }: { offer: Offer; day: string; days:
   );
 }
 
+/** The first day of the coming week on which one of the offers has a free time. Classes list a whole week anyway. */
+async function readFirstFreeDay(offers: Offer[], present: string): Promise<string> {
+  if (offers.some(hasSessions)) return present;
+  for (const day of daysFrom(present, 7)) {
+    const grids = await Promise.all(
+      offers.map(offer => read("/v1/offers/{id}/grid", { id: offer.id, day, minutes: lengthFor(offer) })),
+    );
+    if (grids.some(grid => grid.starts.some(start => start.option))) return day;
+  }
+  return present;
+}
+
 export function Times({ offers, basket }: { offers: Offer[]; basket: Basket }) {
   const { zone = "UTC" } = useProvider();
   const { login } = useSession();
@@ -111,7 +123,12 @@ export function Times({ offers, basket }: { offers: Offer[]; basket: Basket }) {
   // After midnight, the present business day can still be yesterday.
   const id = offers[0]?.id ?? "";
   const present = useQuery(() => read("/v1/offers/{id}/grid", { id }), [id]).data?.day ?? today(zone);
-  const day = isDay(query.from) ? query.from : present;
+  const chosen = isDay(query.from) ? query.from : undefined;
+  const firstFree = useQuery(
+    async () => chosen ?? readFirstFreeDay(offers.slice(0, OPEN_AT_FIRST), present),
+    [id, present, chosen, login],
+  );
+  const day = chosen ?? firstFree.data ?? present;
   const days = query.week ? 7 : 1;
   const choose = (from: string) => change({ from });
   const hasMembers = offers.some(offer =>
