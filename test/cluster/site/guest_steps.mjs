@@ -104,7 +104,7 @@ task ("S2: a couple stops half way, and gets the first payment back when the off
     await follow (desks[index], "Ann Daly");
     await offerPrice (desks[index], price);
   }
-  await api ("POST", `/v1/reservations/${id}/approve`, {}, host.user.token);
+  await api ("POST", `/v1/reservations/${id}/decide`, { decision: "approve" }, host.user.token);
   const page = await visitByPhone (`/bookings/${id}`, { user });
   await payFirstOfTwo (page);
   await page.goto (`/bookings/${id}`);
