@@ -16,6 +16,7 @@ teardown() { show_logs; }
 browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "the frame: addresses, link previews, amounts and old links" { browse frame; }
+@test "refusals in words, whole values and destructive buttons" { browse words; }
 
 @test "a restaurant's guests: tables, the menu and orders" { browse restaurant_guests; }
 

@@ -86,7 +86,7 @@ task ("O5: an owner connects a portal and sees its last fetch, and the desk sees
   await button (page, /Links and settings/).click ();
   await button (page, "Disconnect").click ();
   await button (page.getByRole ("dialog", { name: /^Disconnect/ }), "Disconnect").click ();
-  await page.getByText (/Airbnb has 2 stays or requests without a booking.*book or block them here first\.$/).waitFor ();
+  await page.getByText ("The portal has closed dates, or guests without a booking here. These nights would no longer be kept.").waitFor ();
   await button (page, "Put them on sale").click ();
   await page.getByText ("No portal is connected yet").waitFor ();
   assert.equal ((await fetch (link)).status, 404);

@@ -111,7 +111,7 @@ task ("O4: an owner is asked about a column that would only be a warning for a s
 task ("O4: a menu is imported although a node and the gateway die after the preview, and a repeat doubles nothing", async () => {
   const { id, page } = await open ("restaurant");
   await choose (page, "menu.csv", ["%PDF-1.7"]);
-  await page.getByRole ("alert").getByText (/PDF document/).waitFor ();
+  await page.getByRole ("alert").getByText ("This file is not a spreadsheet that can be read").waitFor ();
   const menu = ["Kategorie;Name;Klein;Groß;Preis", "Pizza;Funghi;6,00;9,50;", "Beilage;Brot;;;2,50"];
   await choose (page, "menu.csv", menu);
   await page.getByLabel ("Another currency").fill ("dkk");

@@ -106,12 +106,22 @@ const forged = (claims, header = {}, signature = signedBy (provider.key)) => tok
   return `${text}.${signature (text)}`;
 };
 
+const REFUSED = "The provider’s answer was refused", UNAVAILABLE = /is not available.*use your password/;
+
+/** Presses the provider's button. The page shows the sentence, and only the gateway's answer names the cause. */
+async function refused (page, sentence, cause) {
+  const [answer] = await Promise.all ([page.waitForResponse (one => one.url ().includes ("/v1/session/oidc/") && !one.ok ()), press (page, BUTTON)]);
+  assert.match ((await answer.json ()).detail, new RegExp (cause));
+  await see (page, sentence);
+}
+
 task ("N4: each wrong ID token gets its own error", async () => {
   provider.forge = () => "no token";
   const page = await signIn (await open (), unique ("ida"));
-  await see (page, "wrong algorithm or format");
+  await see (page, REFUSED);
   await checkPage (page, "oidc-error");
   for (const [expected, forge] of [
+    ["wrong algorithm or format", () => "no token"],
     ["wrong issuer", forged ({ iss: site })],
     ["wrong audience", forged ({ aud: "another" })],
     ["wrong audience", forged ({ aud: ["maitred", "another"], azp: "another" })],
@@ -126,8 +136,8 @@ task ("N4: each wrong ID token gets its own error", async () => {
     assert.equal ((await sessionOf (page)).login, null);
     provider.forge = forge;
     await page.goto (START);
-    await press (page, BUTTON);
-    await see (page, expected);
+    if (expected.startsWith ("wrong")) await refused (page, REFUSED, expected);
+    else await press (page, BUTTON).then (() => see (page, expected));
   }
   provider.forge = undefined;
 });
@@ -154,17 +164,15 @@ task ("N4: passwords work while the provider hangs, is down or names another iss
   const user = await account (), page = await open ();
   let waiting;
   provider.intercept = request => waiting = request.socket;
-  await press (page, BUTTON);
+  const timedOut = refused (page, UNAVAILABLE, /does not answer \(Timeout/);
   await until (() => waiting, "the gateway asks");
   assert.ok ((await page.request.post ("/v1/login", { data: { login: user.login, password } })).ok ());
   assert.ok (!waiting.destroyed, "the same gateway still waits");
-  await see (page, /does not answer \(Timeout.*use your password/);
+  await timedOut;
   provider.intercept = (_, response) => response.end (JSON.stringify ({ issuer: site }));
-  await press (page, BUTTON);
-  await see (page, "names another issuer");
+  await refused (page, UNAVAILABLE, "names another issuer");
   provider.intercept = request => request.socket.destroy ();
-  await press (page, BUTTON);
-  await see (page, /does not answer \((?!Timeout)/);
+  await refused (page, UNAVAILABLE, /does not answer \((?!Timeout)/);
   await enter (page, { "E-mail or login": user.login, Password: password });
   await press (page, "Log in");
   await see (page, "Your details");

@@ -22,7 +22,7 @@ task ("T4: deliver by postcode prefixes with fees and minimum orders, and limit 
   await press (owner, "Add zone");
   await fill (zone (2), { "Postcodes that begin with": "101, 10", Fee: "2.50", "Minimum order": "12" });
   await press (owner, "Save");
-  await see (owner, "the prefix 10 is listed twice");
+  await see (owner, "The prefix 10 is listed twice");
   await fill (zone (2), { "Postcodes that begin with": "101, 102" });
   await saveAll (owner);
   await checkPage (owner, "settings-zones");

@@ -14,6 +14,7 @@ import { routes, staffRoutes } from "./app/routes";
 import { Broken, preload } from "./app/routing";
 import { loadLanguage, preferredLanguage } from "./lib/i18n";
 import { forgetVisitor } from "./lib/storage";
+import { loadStaffWordings } from "./ui/refusals";
 
 // After a logout, neither the browser's cache for Back nor another tab keeps showing the user's page.
 const logoutsAtStart = logouts();
@@ -28,7 +29,12 @@ if (isEmbedded) openOutsideLinksInTabs();
 // A staff page's code would otherwise wait for the session, the provider, the role and the feed, one after the other.
 if (preload(routes)?.startsWith("/staff/")) preload(staffRoutes, 2);
 try {
-  const [session] = await Promise.all([read("/v1/session", {}), loadLanguage(preferredLanguage()), followOldLink()]);
+  const [session] = await Promise.all([
+    read("/v1/session", {}),
+    loadLanguage(preferredLanguage()),
+    followOldLink(),
+    loadStaffWordings(),
+  ]);
   render(
     <LocationProvider>
       <App firstSession={session} />

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { cpSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, type BuildOptions, type Metafile } from "esbuild";
+import { refusalFaults } from "./refusals.ts";
 import { sharedCode } from "./shared-code.ts";
 import { guestMessages, languages, readTranslations, translationFaults } from "./translations.ts";
 
@@ -79,7 +80,8 @@ const index = readFileSync(join(source, "index.html"), "utf8");
 writeFileSync(join(output, "index.html"), index.replace("<!--assets-->", assetTags(metafile, styles)));
 
 if (option === "--check") {
-  const faults = translationFaults(join(source, "src"));
+  const folder = join(source, "src");
+  const faults = [...translationFaults(folder), ...refusalFaults(folder, join(source, "../../.."))];
   for (const fault of faults) console.error(fault);
   process.exitCode = faults.length > 0 ? 1 : 0;
 }

@@ -19,7 +19,7 @@ export function readTranslations(folder: string): Translations {
   return Object.fromEntries(translationFiles(folder).flatMap(file => Object.entries(readFile(file))));
 }
 
-const sourceFiles = (folder: string) => filesUnder(folder).filter(name => /\.tsx?$/.test(name));
+export const sourceFiles = (folder: string) => filesUnder(folder).filter(name => /\.tsx?$/.test(name));
 
 const messagesIn = (file: string) =>
   Array.from(

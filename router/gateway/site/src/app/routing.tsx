@@ -6,6 +6,7 @@ import { loginUrl, useSession } from "@/api/session";
 import { useNavigate } from "@/lib/address";
 import { loadPageTexts, t } from "@/lib/i18n";
 import { Loading, NotFound, Page } from "@/ui/page";
+import { loadStaffWordings } from "@/ui/refusals";
 
 /** The :parameters of the route's path. */
 export type PageProps<Names extends string = never> = Record<Names, string>;
@@ -55,7 +56,7 @@ function LazyPage({ route, params }: { route: Route; params: PageProps<string> }
   const Component = loaded.get(route);
   useEffect(() => {
     if (Component) return;
-    Promise.all([route.load(), loadPageTexts()]).then(
+    Promise.all([route.load(), loadPageTexts(), loadStaffWordings()]).then(
       ([module]) => setStatus(loaded.set(route, module.default).size),
       () => setFailed(true),
     );

@@ -13,6 +13,7 @@ import { useTrades } from "@/restaurant/trades";
 import { NeedsYou } from "@/desk/inbox/needs-you";
 import { InboxContext, useInbox } from "@/desk/inbox/use-inbox";
 import { Loaded, Loading, Page } from "@/ui/page";
+import { refusingBusiness } from "@/ui/refusals";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
 import { StaffBar } from "./staff-bar";
@@ -38,6 +39,7 @@ function Pages({ pages, section }: { pages: StaffPages; section: string }) {
 function Workplace({ provider, role }: { provider: Provider; role: Role }) {
   const segments = useLocation().path.split("/").slice(3);
   const [section] = segments;
+  refusingBusiness.zone = provider.zone;
   const trades = useTrades(provider, section);
   const pages = staffPages(provider, role, trades);
   if (!section || !hasPage(provider, role, segments.join("/")))

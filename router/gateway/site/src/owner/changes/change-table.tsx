@@ -107,21 +107,21 @@ function Amounts({
   );
 }
 
-function why(reason: string, message?: string): string {
+function why(reason: string): string {
   if (reason === "STALE_VERSION") return t("What was changed again since stays as it is.");
   if (reason === "SOLD_OUT") return t("It is no longer free. Please contact the guest.");
   if (reason === "SEVERAL_SHARDS") return t("It includes other businesses. Ask the guest to book again.");
   if (reason === "BY_HAND") return t("This has to be put right by hand.");
   if (reason === "CURRENCY_MIXED") return t("The currency has changed.");
-  return explainObstacle({ reason, message });
+  return explainObstacle({ reason });
 }
 
-function Outcome({ change: { outcome, reason, message, undone_at }, preview }: { change: Change; preview?: boolean }) {
+function Outcome({ change: { outcome, reason, undone_at }, preview }: { change: Change; preview?: boolean }) {
   if (reason)
     return (
       <div>
         <Badge tone="warning">{outcome === "partly" ? t("Fits only in part") : t("No longer fits")}</Badge>{" "}
-        {why(reason, message)}
+        {why(reason)}
       </div>
     );
   return (outcome ?? undone_at) ? <Badge tone="success">{preview ? t("Can be undone") : t("Undone")}</Badge> : null;

@@ -10,7 +10,6 @@ import { confirm } from "@/ui/dialog";
 import { Linked } from "@/ui/linked";
 import { Loaded, NotFound } from "@/ui/page";
 import { toastReply } from "@/ui/toast";
-import { capitalised } from "../parts/nouns";
 import { SettingsPage } from "../settings/frame";
 import { OfferTabs } from "./offer-tabs";
 import { StateBadge } from "./offer-table";
@@ -42,7 +41,7 @@ function Editor({ offer }: { offer: Offer }) {
   if (offer.provider !== provider.id) return <NotFound />;
   return (
     <SettingsPage title={offer.name} subtitle={<StateBadge offer={offer} />} actions={<Actions offer={offer} />}>
-      {offer.warnings?.map(({ field, message }) => (
+      {offer.warnings?.map(({ field }) => (
         <p key={field} class="notice warning" role="status">
           {field === "use" ? (
             <>
@@ -69,7 +68,7 @@ function Editor({ offer }: { offer: Offer }) {
               "This offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give the offer a price, or remove them",
             )
           ) : (
-            capitalised(message)
+            t("Check the settings of this offer, because guests may not be able to book it as you intend")
           )}
           .
         </p>

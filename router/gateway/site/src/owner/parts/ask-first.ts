@@ -1,14 +1,13 @@
 // Changes that the server can refuse with NOT_KEPT, so that the owner is asked before anything is lost.
 import { isRefusal, write } from "@/api/client";
 import type { Body } from "@/api/types";
-import { language, sentences, t } from "@/lib/i18n";
+import { t } from "@/lib/i18n";
 import { confirm } from "@/ui/dialog";
-import { asSentence } from "@/ui/refusals";
 import { toastReply } from "@/ui/toast";
 
 interface Question {
   title: string;
-  /** The risk in general. The server's message has the details, but only in English. */
+  /** What could be sold twice, and why. */
   risk: string;
   button: string;
 }
@@ -27,9 +26,7 @@ export async function askFirst<Reply extends { warning?: string }>(
       return reply;
     }
     if (!isRefusal(error, "NOT_KEPT")) throw error;
-    const detail = asSentence(error.problem.detail.replace(/, or leave ask_first out$/, ""));
-    const text = sentences(language() !== "en" && risk, detail);
-    return (await confirm({ title, text, button, danger: true })) ? send() : undefined;
+    return (await confirm({ title, text: risk, button, danger: true })) ? send() : undefined;
   }
 }
 

@@ -91,7 +91,7 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
           <TextField label={t("Time")} type="time" required {...bind("time")} />
         </div>
         {at && nightText(at, zone) && <strong>{nightText(at, zone)}</strong>}
-        <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />
+        <ErrorMessage error={obstacle ? refusalOf(obstacle.reason) : found.error} />
         {at && times.length > 0 && (
           <TableTimes
             options={nearest(times, at, 6)}

@@ -60,9 +60,7 @@ function obstacleOf({ data, error }: QuoteQuery): unknown {
     return new InputError(t("Change or remove the dishes that are marked."));
   if (data.reason === "BELOW_MINIMUM") return new InputError(minimumText(data.minimum_minor ?? 0, data.currency));
   if (data.reason === "SHUT") return new InputError(t("The kitchen takes no orders for this time."));
-  return ["USER_LIMIT", "TOO_FAR_AHEAD"].includes(data.reason)
-    ? new InputError(data.message)
-    : refusalOf(data.reason, data.message);
+  return refusalOf(data.reason);
 }
 
 export function BasketLines({ state, quote }: { state: BasketState; quote: QuoteQuery }) {

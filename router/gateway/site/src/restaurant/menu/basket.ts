@@ -126,5 +126,4 @@ export type QuoteQuery = Query<Quote | undefined>;
 export const refusesCode = (quote: Quote | undefined) => Boolean(quote?.reason?.includes("PROMOTION"));
 
 /** A reason code in an answer, as the error that `explain` puts into words. */
-export const refusalOf = (reason: string, detail = "") =>
-  new Refusal({ type: "", title: "", status: 409, reason, detail });
+export const refusalOf = (reason: string) => new Refusal({ type: "", title: "", status: 409, reason, detail: "" });

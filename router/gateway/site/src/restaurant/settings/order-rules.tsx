@@ -106,8 +106,9 @@ export function useOrderRules({ hasDishes, suggest }: { hasDishes: boolean; sugg
         ...(delivers && delivery_zones.length + zones.length > 0 && { delivery_zones }),
       },
     }).catch((error: unknown) => {
-      throw isRefusal(error, "BAD_POSTCODE")
-        ? new InputError(t("Not saved: {detail}.", { detail: error.problem.detail }))
+      const prefix = delivery_zones.flatMap(zone => zone.prefixes).find((one, at, all) => all.indexOf(one) < at);
+      throw isRefusal(error, "BAD_POSTCODE") && prefix
+        ? new InputError(t("The prefix {prefix} is listed twice. Keep it in one zone.", { prefix }))
         : error;
     });
   };
