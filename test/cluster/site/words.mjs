@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, phone, settled, task, visit } from "./browser.mjs";
 import { hotel } from "./owner_helpers.mjs";
-import { member, press, restaurant, see, tables } from "./restaurant.mjs";
+import { button, member, restaurant, see, tables } from "./restaurant.mjs";
 import { inSlots, venue } from "./venue.mjs";
 
 const LOCALES = ["en-US", "de-DE", "fr-FR", "es-ES"];
@@ -46,9 +46,9 @@ const clipped = page => page.locator ("input[type=time], input[type=date], selec
   }));
 
 task ("S6: times, dates and choices are shown whole on a phone, in a 12-hour browser and in four languages", async () => {
-  const inn = await hotel (), house = await restaurant (), club = await venue ("club"), owner = await member (house, "owner");
+  const inn = await hotel (), house = await restaurant (), club = await venue ("sports_club"), owner = await member (house, "owner");
   await tables (house, 4, ["1"]);
-  await api ("POST", "/v1/offers", { provider: club.id, kind: "court", name: "Court", price_minor: 900, currency: "GBP", capacity: 1,
+  await api ("POST", "/v1/offers", { provider: club.id, kind: "sport", name: "Court", price_minor: 900, currency: "GBP", capacity: 1,
     ...inSlots (30), policy: { guests: true } });
   for (const { id } of [inn, club]) await api ("POST", `/v1/providers/${id}/members`, { members: [{ member: owner.id, role: "owner" }] });
   const paths = ["/", `/${inn.id}`, `${house.path}/table`, `/staff/${inn.id}/new`, `/staff/${inn.id}/bookings`, `/staff/${inn.id}/reports`,
@@ -58,13 +58,13 @@ task ("S6: times, dates and choices are shown whole on a phone, in a 12-hour bro
     const page = await visit ("/", { user: owner, viewport: phone, locale, hasTouch: true });
     for (const path of paths) {
       await page.goto (path);
-      await page.locator ("main :is(input, select)").first ().waitFor ({ state: "attached" });
+      await page.locator ("h1").waitFor ();
       await settled (page);
       faults.push (...(await clipped (page)).map (fault => `${locale} ${path} ${fault}`));
     }
     if (locale !== "en-US") continue;
     await page.goto (`/staff/${club.id}/new`);
-    await page.getByLabel ("Time", { exact: true }).fill ("21:00");
+    await page.locator ("input[type=time]").first ().fill ("21:00");
     await checkPage (page, "whole-time");
   }
   assert.deepEqual (faults, []);
@@ -74,10 +74,9 @@ task ("S9: a clerk tells the destructive button from the main one without its co
   const inn = await hotel (), page = await inn.settings (`/offers/${inn.room}`);
   await settled (page);
   await page.evaluate (() => document.documentElement.style.setProperty ("--brand", "var(--danger)"));
-  await press (page, "Archive");
-  const looks = button => button.evaluate (element =>
+  const looks = one => one.evaluate (element =>
     ({ fill: getComputedStyle (element).backgroundColor, hasSign: getComputedStyle (element, "::before").content !== "none" }));
-  const danger = await looks (page.getByRole ("dialog").locator ("button.danger")), main = await looks (page.locator (".primary").first ());
+  const danger = await looks (button (page, "Archive")), main = await looks (button (page, "Save"));
   assert.deepEqual ([danger.hasSign, main.hasSign], [true, false]);
   assert.notEqual (danger.fill, main.fill);
   await checkPage (page, "destructive-button");
