@@ -110,9 +110,17 @@ const REFUSED = "The provider’s answer was refused", UNAVAILABLE = /is not ava
 
 /** Presses the provider's button. The page shows the sentence, and only the gateway's answer names the cause. */
 async function refused (page, sentence, cause) {
-  const [answer] = await Promise.all ([page.waitForResponse (one => one.url ().includes ("/v1/session/oidc/") && !one.ok ()), press (page, BUTTON)]);
-  assert.match ((await answer.json ()).detail, new RegExp (cause));
+  let detail;
+  await page.route ("**/v1/session/oidc/*", async route => {
+    const response = await route.fetch ();
+    if (!response.ok ()) ({ detail } = await response.json ());
+    await route.fulfill ({ response });
+  });
+  await press (page, BUTTON);
+  await until (() => detail, "the gateway refuses");
+  assert.match (detail, new RegExp (cause));
   await see (page, sentence);
+  await page.unroute ("**/v1/session/oidc/*");
 }
 
 task ("N4: each wrong ID token gets its own error", async () => {
