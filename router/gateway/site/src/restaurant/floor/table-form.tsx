@@ -109,7 +109,7 @@ export function TableForm({ day, time = "19:00", contact: { name, telephone, ema
         <TimeField label={t("Time")} day={draft.day} {...bind("time")} />
       </div>
       {at && nightText(at, zone) && <strong>{nightText(at, zone)}</strong>}
-      <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />
+      <ErrorMessage error={obstacle ? refusalOf(obstacle.reason) : found.error} />
       {at && times.length > 0 && (
         <TableTimes
           options={nearest(times, at, 6)}

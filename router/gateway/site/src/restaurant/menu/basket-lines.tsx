@@ -60,8 +60,7 @@ function obstacleOf({ data, error }: QuoteQuery): unknown {
     return new InputError(t("Change or remove the dishes that are marked."));
   if (data.reason === "BELOW_MINIMUM") return new InputError(minimumText(data.minimum_minor ?? 0, data.currency));
   if (data.reason === "SHUT") return new InputError(t("The kitchen takes no orders for this time."));
-  if (data.reason === "TOO_FAR_AHEAD") return new InputError(t("This day cannot be booked yet."));
-  return refusalOf(data.reason, data.message);
+  return refusalOf(data.reason);
 }
 
 export function BasketLines({ state, quote }: { state: BasketState; quote: QuoteQuery }) {
