@@ -86,7 +86,6 @@ for (const apart of [false, true]) {
     await offerPrice (await requestAt (band), "450");
     await press (page, "Accept and book for £1,350.00");
     await seeHeading (page, CONFIRMED);
-    await api ("PATCH", `/v1/offers/${band.offer}`, { policy: { approval: false } });
     await withdraw (band);
     await see (page, "Its price is £450.00.");
     await press (page, "Add it again");
@@ -111,6 +110,7 @@ task ("S2: a couple stops half way, and gets the first payment back when the off
   await see (page, "If you do not pay the rest in time, £160.00 goes back to you.");
   await page.getByText ("This booking was not confirmed in time").waitFor ({ timeout: 30000 + patience });
   await appears (page, "Your card was not charged. Your bank may show £160.00 as reserved");
+  assert.doesNotMatch (await page.locator ("main").innerText (), /£120.00 as reserved/);
   const { parts } = await api ("GET", `/v1/bills/${id}`);
   const payments = (await Promise.all (parts.map (part => api ("GET", `/v1/bills/${part}`)))).flatMap (part => part.payments);
   assert.deepEqual (payments.filter (one => one.amount_minor === 16000).map (one => [one.state, one.captured_minor]), [["voided", 0]]);
@@ -137,6 +137,25 @@ task ("W4: a couple without an account sees every free band, and adds one from i
   await press (page, "Confirm the change");
   await see (page, CHANGED);
   assert.deepEqual ((await api ("GET", `/v1/reservations/${id}`)).providers.sort (), [hall.id, open.id].sort ());
+}));
+
+task ("W4: a replacement that needs approval joins from the mail's link", () => withMail (async mailTo => {
+  const { hall, band, spare } = await wedding (true, {}), day = spareDay++, email = `${unique ("ann")}@example.com`;
+  const other = await spare ("band", day, APPROVAL), key = `guest.${randomBytes (32).toString ("base64url")}`;
+  const { id } = await book ([stay (hall.offer, day), stay (band.offer, day)], key, { contact: { ...contact, email, telephone: "01632 960000" } });
+  await withdraw (band);
+  const link = new URL ((await mailTo (email, "")).links.find (one => one.includes ("#key=")));
+  const page = await visitByPhone (link.pathname + link.hash);
+  await button (page, new RegExp (`^Select: ${other.name}`)).click ();
+  await press (page, "Request this date");
+  await see (page, "You have asked for a change.");
+  await approve (other);
+  await page.reload ();
+  await checkPage (page, "steps-link-approved");
+  await press (page, "Add to my booking");
+  await press (page, "Confirm the change");
+  await see (page, CHANGED);
+  assert.deepEqual ((await api ("GET", `/v1/reservations/${id}`)).providers.sort (), [hall.id, other.id].sort ());
 }));
 
 task ("W4: a couple with an account requests a replacement from its own page", async () => {

@@ -139,7 +139,7 @@ function BookingPage({ id }: { id: string }) {
           {booking.replaces && (
             <ChangeRequest request={booking} expanded={expanded} id={booking.replaces} booking={replaced} />
           )}
-          {stage === "confirmed" && <PendingChanges booking={booking} />}
+          {stage === "confirmed" && <PendingChanges booking={booking} onMove={setMove} />}
           {stage === "confirmed" && bills.data && (
             <>
               <DifferentDates booking={booking} expanded={expanded} onMove={setMove} />

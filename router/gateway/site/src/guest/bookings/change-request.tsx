@@ -11,7 +11,7 @@ import { ActionButton } from "@/ui/action";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { goesBackText } from "../payment/bills";
-import { providerOf, whenText, type Expanded } from "../shared/items";
+import { providerOf, whenText, type Expanded, type Item } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { bookingUrl } from "../shared/unfinished";
 import { afterApprovalText, depositAfterJoiningText, prepareMove, priceChangeText, Sums } from "./move";
@@ -32,9 +32,15 @@ export function useReplaced(request: Reservation | undefined): Reservation | und
   return booking;
 }
 
+interface ApprovedProps {
+  request: Reservation;
+  booking: Reservation;
+  /** Opens the booking's dialog with these items. */
+  onMove: (items: Item[]) => void;
+}
+
 /** The one button of an approved request. A missing payment or a joining business takes the booking's dialog. */
-function Approved({ request, booking }: { request: Reservation; booking: Reservation }) {
-  const navigate = useNavigate();
+function Approved({ request, booking, onMove }: ApprovedProps) {
   const { id, version } = booking;
   const items = itemsAfter(booking, request);
   const adds = isAddition(booking, request.items);
@@ -42,10 +48,7 @@ function Approved({ request, booking }: { request: Reservation; booking: Reserva
   const quote = answer.data?.quote;
   const price = quote ?? answer.data?.price;
   const accept = async () => {
-    if (!quote) {
-      prepareMove(booking, items);
-      return navigate(bookingUrl(id));
-    }
+    if (!quote) return onMove(items);
     const expected = { expected_total_minor: quote.total_minor, expected_fee_minor: quote.fee_minor };
     try {
       await write("post", "/v1/reservations/{id}/move", { id }, { items, version, ...expected });
@@ -79,6 +82,7 @@ interface Props {
 
 /** On the request's page. */
 export function ChangeRequest({ request, expanded, id, booking }: Props) {
+  const navigate = useNavigate();
   const adds = booking && isAddition(booking, request.items);
   const isApproved = stageOf(request) === "held";
   const { total_minor: total, deposit_minor: deposit = 0, currency } = request;
@@ -109,7 +113,16 @@ export function ChangeRequest({ request, expanded, id, booking }: Props) {
       {(request.stage === "declined" || request.stage === "expired") && (
         <p>{t("This request has not changed your booking.")}</p>
       )}
-      {isApproved && booking && <Approved request={request} booking={booking} />}
+      {isApproved && booking && (
+        <Approved
+          request={request}
+          booking={booking}
+          onMove={items => {
+            prepareMove(booking, items);
+            navigate(bookingUrl(id));
+          }}
+        />
+      )}
       {isApproved && isMailLink() && (
         <p>
           {t("To confirm it, open your booking on the page where you asked for this change, or contact the business.")}
@@ -120,20 +133,24 @@ export function ChangeRequest({ request, expanded, id, booking }: Props) {
   );
 }
 
-/** On the booking's page. */
-export function PendingChanges({ booking }: { booking: Reservation }) {
-  const { data = [] } = useQuery(() => readChangeRequests(booking), [booking.id]);
+/** On the booking's page. A mail's link cannot open the request's page, so the request is accepted here. */
+export function PendingChanges({ booking, onMove }: Omit<ApprovedProps, "request">) {
+  const { data = [] } = useQuery(() => readChangeRequests(booking), [booking.id], { refreshMs: isMailLink() ? 15000 : undefined });
   return (
     <>
       {data.map(request => (
-        <p key={request.id} class="notice info row between">
+        <div key={request.id} class="notice info row between">
           {stageOf(request) === "held"
             ? t("Your change is approved, and waits for you to confirm it.")
             : t("You have asked for a change.")}
-          <a class="button small" href={bookingUrl(request.id)}>
-            {t("View request")}
-          </a>
-        </p>
+          {isMailLink() ? (
+            stageOf(request) === "held" && <Approved request={request} booking={booking} onMove={onMove} />
+          ) : (
+            <a class="button small" href={bookingUrl(request.id)}>
+              {t("View request")}
+            </a>
+          )}
+        </div>
       ))}
     </>
   );

@@ -1,6 +1,5 @@
 // What a guest's change of a booking comes to: a move, a request for other dates, or a refusal.
 import { ask, isRefusal, read, readAll, recentWrites } from "@/api/client";
-import { isMailLink } from "@/api/guest-key";
 import type { Reservation, Schemas } from "@/api/types";
 import { formatClock } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -37,12 +36,9 @@ export const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from ==
 const overlaps = ({ offer, from = "", to = "" }: Item, others: Item[]) =>
   others.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
 
-/** The open requests to change this booking. A mail's link cannot see them. */
-export async function readChangeRequests({ id }: Reservation): Promise<Reservation[]> {
-  if (isMailLink()) return [];
-  const held = await readAll("/v1/reservations", { state: "held", after: recentWrites() }, page => page.reservations);
-  return held.filter(({ replaces }) => replaces === id);
-}
+/** The open requests to change this booking. */
+export const readChangeRequests = ({ id }: Reservation): Promise<Reservation[]> =>
+  readAll("/v1/reservations", { replaces: id, state: "held", after: recentWrites() }, page => page.reservations);
 
 const isApproved = async (booking: Reservation, items: Item[]) =>
   (await readChangeRequests(booking)).some(
@@ -136,7 +132,7 @@ async function quoteChange(
     );
     if (toApprove.length === 0 || (await isApproved(booking, toApprove))) return move;
   }
-  if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking)) return byBusiness;
+  if (asked.length === 0 || asked.some(overlapsBooking)) return byBusiness;
   return {
     ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),
     items: asked,

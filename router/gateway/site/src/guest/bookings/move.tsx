@@ -1,6 +1,7 @@
 // Changing a booking's dates, guests or extras, with the new price in sight.
 import { useEffect, useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
+import { isMailLink } from "@/api/guest-key";
 import { useQuery } from "@/api/query";
 import type { Reservation, Schemas } from "@/api/types";
 import { useNavigate } from "@/lib/address";
@@ -254,7 +255,8 @@ export function MoveDialog(
     };
     const made = await write("post", "/v1/reservations", {}, { ...requestFor(booking, quoted), ...details });
     setItems(null);
-    navigate(bookingUrl(made.id));
+    if (isMailLink()) toast(t("Your request has been sent"));
+    else navigate(bookingUrl(made.id));
   };
   const move = async () => {
     const accepted_terms = await terms.accepted();

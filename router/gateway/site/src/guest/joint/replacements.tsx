@@ -32,8 +32,8 @@ interface Props {
 }
 
 /**
- * What the item costs in this booking. It cannot join in another currency, if it needs an account that the customer
- * lacks, or if it must be asked and the page was opened with a mail's link.
+ * What the item costs in this booking. It cannot join in another currency, or if it needs an account that the
+ * customer lacks.
  */
 async function readJoiningPrice({ booking, expanded }: Props, item: Item): Promise<number | undefined> {
   const { quote, isRequest } = await quoteMove(booking, expanded, [...movableItems(booking), item]);

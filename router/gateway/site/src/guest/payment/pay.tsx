@@ -244,6 +244,8 @@ const authorisedLabel = (payments: Bill["payments"]) =>
     ? t("Authorised, not yet charged")
     : t("Paid in advance");
 
+const wasAuthorised = ({ steps }: Payment) => steps.some(({ kind, result }) => kind === "authorize" && result === "done");
+
 const refundedOf = ({ payments }: Bill) => payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
 
 export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
@@ -283,7 +285,8 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
             {paid + authorised + refundedOf(bill) === 0 &&
               bill.due_minor === 0 &&
               last?.state === "voided" &&
-              last.way !== "desk" && (
+              last.way !== "desk" &&
+              wasAuthorised(last) && (
                 <p>
                   {last.way === "card"
                     ? t("Your card was not charged. Your bank may show {amount} as reserved for a few more days.", {
