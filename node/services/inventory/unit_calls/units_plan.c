@@ -2,6 +2,7 @@
 #include "node/services/inventory/unit_calls/unit_calls.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
@@ -266,9 +267,11 @@ static bool describe_guest (struct service_call *call, const struct offer_head *
     struct reserve_part part = reserve_part (call, &reservation, RIGHT_BOOKINGS);
     if (part.items == 0)
         return true; /* a housekeeper sees neither the name nor the balance */
-    reserve_owes (call, &reservation, &head->provider, &bill);
-    row->has_due_minor = true;
-    row->due_minor = bill_left_to_pay (call, &bill);
+    row->has_due_minor = rights_may (call, &head->provider, RIGHT_MONEY);
+    if (row->has_due_minor) {
+        reserve_owes (call, &reservation, &head->provider, &bill);
+        row->due_minor = bill_left_to_pay (call, &bill);
+    }
     reserve_show_part (call, &reservation, &part);
     struct bytes name = reservation.has_contact ? reservation.contact.name : (struct bytes){0};
     for (size_t i = reservation.guests_count; stay->has_item && i-- > 0;)
