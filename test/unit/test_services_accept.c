@@ -71,6 +71,20 @@ static void test_accept__another_total_needs_new_consent (void **state)
     assert_int_equal (world_reservation (w, &id).state, RESERVE_STATE_CONFIRMED);
 }
 
+static void test_accept__a_withdrawal_needs_new_consent_even_at_the_same_total (void **state)
+{
+    (void) state;
+    struct reserve_item items[] = {world_item (&twin, today + 10, 1, 1), world_item (&evening, today + 10, 1, 1)};
+    const struct id id = world_id (w);
+    patch_offer ((struct patch_offer_request){
+        .offer = twin, .has_terms = true, .terms = {.has_deposit = true, .deposit = {TERMS_CHARGE_KIND_PERCENT, 100}}});
+    patch_offer ((struct patch_offer_request){.offer = evening, SET (price_minor, 0)});
+    assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, id, RESERVE_MODE_HOLD, items, 2), STATUS_OK);
+    assert_int_equal (CALL (&alice, RESERVE_CONFIRM, reserve_confirm, id, SET (when_paid, true)), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_RELEASE, &drummer, &id), STATUS_OK);
+    assert_int_equal (state_after_paying (id), RESERVE_STATE_HELD);
+}
+
 static enum status move_automatically (const struct principal *who, struct id id, uint64_t day)
 {
     struct reserve_item item = world_item (&twin, day, 1, 1);
@@ -121,6 +135,7 @@ int main (void)
         TEST (test_accept__a_payment_alone_accepts_no_other_price),
         TEST (test_accept__the_last_deposit_confirms_an_accepted_offer),
         TEST (test_accept__another_total_needs_new_consent),
+        TEST (test_accept__a_withdrawal_needs_new_consent_even_at_the_same_total),
         TEST (test_accept__an_automatic_move_costs_no_more),
         TEST (test_accept__an_automatic_move_has_the_customers_rights),
         TEST (test_accept__a_band_that_returns_keeps_its_price_for_that_day),

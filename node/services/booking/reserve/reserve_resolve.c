@@ -234,6 +234,7 @@ void reserve_withdraw (struct service_call *call, const struct reservation *whol
     memcpy (withdrawn + before, mine->items, mine->items_count * sizeof *withdrawn);
     if (count > RESERVATION_WITHDRAWN_COUNT_MAX)
         dropped = count - RESERVATION_WITHDRAWN_COUNT_MAX;
+    rest.has_accepted_minor = false;
     rest.has_withdrawn = true;
     rest.withdrawn = withdrawn + dropped;
     rest.withdrawn_count = count - dropped;

@@ -223,6 +223,7 @@ static void lose (struct service_call *call, struct reservation *whole, const st
     memcpy (withdrawn + before, lost.items, lost.items_count * sizeof *withdrawn);
     if (count > RESERVATION_WITHDRAWN_COUNT_MAX)
         dropped = count - RESERVATION_WITHDRAWN_COUNT_MAX;
+    whole->has_accepted_minor = false;
     whole->has_withdrawn = true;
     whole->withdrawn = withdrawn + dropped;
     whole->withdrawn_count = count - dropped;
