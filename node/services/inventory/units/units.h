@@ -144,6 +144,8 @@ bool units_has_early_guest (
 /* The buckets around now whose parties may be at their table or court, early or late. */
 struct range units_seating_hours (struct service_call *call, const struct offer_head *head);
 
+/* The party that sits at the table of this name now. False if there is none. */
+bool units_party_at (struct service_call *call, const struct id *provider, struct bytes table, struct id *reservation);
 /* Another reservation of those buckets that is checked in to one of these units, or NULL. Its id is in the arena. */
 const struct id *units_overstayer (
     struct service_call *call, const struct offer_head *head, const struct units_set *units, const struct id *besides);

@@ -6,6 +6,7 @@
 
 #define LOOKED_BACK_MAX 32 /* blocks and absent guests behind which the last guest of a room is still found */
 #define SEATED_MS (12 * UINT64_C (3600000)) /* how far from its booked time a party may be at its table */
+#define LINGERS_MS UINT64_C (3600000)       /* after its time, because many hosts check nobody out */
 #define PARTIES_MAX 48                      /* of one table in those hours */
 
 bool units_stay_is_in (const struct unit_stay *stay, const struct id *offer, uint64_t unit)
@@ -89,6 +90,27 @@ struct range units_seating_hours (struct service_call *call, const struct offer_
 {
     return (struct range){calendar_bucket (call, head, amount_less (call->time_ms, SEATED_MS)),
         calendar_bucket (call, head, call->time_ms + SEATED_MS) + 1};
+}
+
+bool units_party_at (struct service_call *call, const struct id *provider, struct bytes table, struct id *reservation)
+{
+    struct units_occupant party;
+    struct id offer;
+    uint32_t number;
+    bool is_there = false;
+    if (!units_locate (call, provider, table, &offer, &number))
+        return false;
+    const struct offer_head head = offer_head_of (call, &offer);
+    if (head.kind != OFFER_KIND_TABLE || !zone_on_clock (calendar_bucket_s (&head)))
+        return false;
+    const uint64_t now = calendar_bucket (call, &head, call->time_ms);
+    for (uint64_t from = calendar_bucket (call, &head, amount_less (call->time_ms, LINGERS_MS));
+         units_occupant_next (call, &offer, number, from, &party) && party.begin <= now; from = party.end)
+        if ((party.flags & UNITS_FLAG_ARRIVED) != 0) {
+            is_there = is_seated (call, &offer, &party);
+            *reservation = party.reservation;
+        }
+    return is_there;
 }
 
 const struct id *units_overstayer (

@@ -7,6 +7,8 @@
 #include "node/services/base/rights.h"
 #include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/inventory/units/units.h"
 #include "node/services/ordering/address/address.h"
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
@@ -53,23 +55,35 @@ static bool check_header (struct service_call *call, const struct order_place_re
     return true;
 }
 
+static bool takes_more_orders (struct service_call *call, const struct id *party)
+{
+    size_t orders = 0;
+    for (struct key at = {.len = 0}; rows_next (call->state, key_entity (TABLE_PARTY_ORDER, party), &at);)
+        orders++;
+    return orders < PARTY_ORDERS_MAX;
+}
+
+/* What is ordered to a table for now is for the party that sits there. */
+static void find_party (struct service_call *call, struct order *order)
+{
+    if (!order->has_party && order->has_table && !order->has_wanted_ms && call->rules >= RULES_6)
+        order->has_party = units_party_at (call, &order->provider, order->table, &order->party) &&
+                           takes_more_orders (call, &order->party);
+}
+
 /* False after refusing. */
 static bool check_party (struct service_call *call, const struct order_place_request *request)
 {
     const size_t mark = call->arena->used;
     struct reservation party;
-    size_t orders = 0;
     const bool is_there = rights_may (call, &request->provider, RIGHT_BOOKINGS) &&
                           reserve_load (call, &request->party, &party) && party.state == RESERVE_STATE_CONFIRMED &&
                           reserve_items_at (call, &party, &request->provider) != 0;
     call->arena->used = mark;
-    for (struct key at = {.len = 0};
-         is_there && rows_next (call->state, key_entity (TABLE_PARTY_ORDER, &request->party), &at);)
-        orders++;
     if (!is_there)
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
             "there is no such confirmed reservation at a provider of yours; check the id", "party");
-    else if (orders == PARTY_ORDERS_MAX)
+    else if (!takes_more_orders (call, &request->party))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
             "a party has at most 64 orders; add the dishes to one of them", "party");
     return !call->answered;
@@ -218,6 +232,7 @@ static void place (struct service_call *call)
     maitre_assert (id_hash (&order.order) == id_hash (&order.provider));
     maitre_assert (order.has_accept_by_ms == (order.accept_by_ms != 0));
     maitre_assert (!order.has_courier);
+    find_party (call, &order);
     contact_metadata_commit (call, &metadata);
     order_board_add (call, &order, timing.day);
     put_order (call, &order);
