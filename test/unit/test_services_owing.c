@@ -7,6 +7,9 @@
 #include <cmocka.h>
 
 #include "node/services/billing/till/till.h"
+#include "schemas/generated/schedule.h"
+#include "schemas/generated/tables.h"
+#include "schemas/generated/units.h"
 #include "test/support/payers_rig.h"
 
 static struct id order_for (struct id party)
@@ -25,6 +28,17 @@ static size_t count_orders (struct order_list_request request)
     request.provider = hotel;
     ask (METHOD_NUMBER_ORDER_LIST, &request, &reply);
     return reply.orders_count;
+}
+
+static struct principal clerk_without_money (void)
+{
+    const struct principal clerk = world_principal (777, ROLE_CUSTOMER);
+    assert_int_equal (
+        CALL (&admin, CATALOG_ADD_MEMBERS, add_members, .provider = hotel, .members_count = 1,
+            .members =
+                &(struct new_member){.role = MEMBER_ROLE_STAFF, SET (member, clerk.id), SET (without_money, true)}),
+        STATUS_OK);
+    return clerk;
 }
 
 static size_t count_debtors (void)
@@ -59,6 +73,49 @@ static void test_owing__only_the_desk_orders_for_a_party (void **state)
         STATUS_NOT_FOUND, "NO_RESERVATION");
 }
 
+static size_t order_to_table (struct bytes table, struct id party)
+{
+    DO (ORDER_PLACE, order_place, .order = world_id (w), .provider = hotel, .lines = &(struct order_line){soup, 1},
+        .lines_count = 1, SET (table, table));
+    return count_orders ((struct order_list_request){SET (party, party)});
+}
+
+static void test_owing__an_order_to_a_table_is_for_the_party_there (void **state)
+{
+    (void) state;
+    const struct id tables = world_id (w), party = world_id (w);
+    struct bytes five = BYTES_LITERAL ("5");
+    assert_int_equal (CALL (&admin, CATALOG_PUT_OFFER, put_offer, .offer = tables, .provider = hotel,
+                          .kind = OFFER_KIND_TABLE, .name = BYTES_LITERAL ("Table"),
+                          .currency = bill (stay_of (1)).currency, SET (bucket_kind, BUCKET_KIND_HOUR),
+                          .first_bucket = today * 24, .last_bucket = (today + 2) * 24, .capacity = 1, SET (people, 4)),
+        STATUS_OK);
+    assert_int_equal (CALL (&admin, UNITS_ADD, units_add, tables, &(struct new_unit){five}, 1), STATUS_OK);
+    assert_int_equal (order_to_table (five, party), 0);
+    DO (TABLES_SEAT, tables_seat, .reservation = party, .provider = hotel, .people = 2);
+    assert_int_equal (order_to_table (five, party), 1);
+    assert_int_equal (order_to_table (BYTES_LITERAL ("6"), party), 1);
+    DO (RESERVE_CHECK_OUT, reserve_attend, .reservation = party);
+    assert_int_equal (order_to_table (five, party), 1);
+}
+
+static void test_owing__a_closure_says_what_goes_back_and_what_the_caller_cannot_cancel (void **state)
+{
+    (void) state;
+    struct closure_reply reply;
+    const struct principal clerk = clerk_without_money ();
+    charge_half_for_cancelling (twin);
+    const struct id stay = book (&alice, &twin, today + 1, 1);
+    const struct closure_request request = {hotel, (today + 1) * UINT64_C (86400000), (today + 2) * UINT64_C (86400000),
+        SET (all_offers, true), SET (move, true)};
+    (void) by_card (stay);
+    ask (METHOD_NUMBER_CATALOG_PREVIEW_CLOSE, &request, &reply);
+    assert_int_equal (reply.bookings->refund_minor, 11000);
+    assert_int_equal (world_read (w, METHOD_NUMBER_CATALOG_PREVIEW_CLOSE, &clerk, &request), STATUS_OK);
+    world_reply (w, &closure_reply_type, &reply);
+    assert_int_equal (reply.bookings->outcome, CLOSURE_OUTCOME_KEPT);
+}
+
 static void test_owing__debtors_have_come_or_cancelled (void **state)
 {
     (void) state;
@@ -88,12 +145,10 @@ static void test_owing__a_member_without_money_books_but_sees_no_bill (void **st
 {
     (void) state;
     struct reserve_get_reply got;
-    const struct principal clerk = world_principal (777, ROLE_CUSTOMER);
-    assert_int_equal (
-        CALL (&admin, CATALOG_ADD_MEMBERS, add_members, .provider = hotel, .members_count = 1,
-            .members =
-                &(struct new_member){.role = MEMBER_ROLE_STAFF, SET (member, clerk.id), SET (without_money, true)}),
-        STATUS_OK);
+    struct units_plan_reply plan;
+    struct new_unit rooms[] = {{BYTES_LITERAL ("1")}, {BYTES_LITERAL ("2")}};
+    assert_int_equal (CALL (&admin, UNITS_ADD, units_add, twin, rooms, 2), STATUS_OK);
+    const struct principal clerk = clerk_without_money ();
     struct reserve_item item = world_item (&twin, today, 1, 1);
     const struct id stay = world_id (w);
     assert_int_equal (
@@ -104,6 +159,10 @@ static void test_owing__a_member_without_money_books_but_sees_no_bill (void **st
         world_read (w, METHOD_NUMBER_RESERVE_GET, &clerk, &(struct reserve_get_request){stay}), STATUS_OK);
     world_reply (w, &reserve_get_reply_type, &got);
     assert_false (got.reservation.has_due_minor);
+    assert_int_equal (world_read (w, METHOD_NUMBER_UNITS_PLAN, &clerk, &(struct units_plan_request){hotel}), STATUS_OK);
+    world_reply (w, &units_plan_reply_type, &plan);
+    assert_int_equal (plan.stays_count, 1);
+    assert_false (plan.stays->has_due_minor);
     assert_refused (world_read (w, METHOD_NUMBER_PAY_BILL, &clerk, &(struct pay_bill_request){stay}), STATUS_NOT_FOUND,
         "NO_BOOKING");
     assert_int_not_equal (
@@ -155,6 +214,8 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (test_owing__a_party_leaves_with_its_last_payment),
         TEST (test_owing__only_the_desk_orders_for_a_party),
+        TEST (test_owing__an_order_to_a_table_is_for_the_party_there),
+        TEST (test_owing__a_closure_says_what_goes_back_and_what_the_caller_cannot_cancel),
         TEST (test_owing__debtors_have_come_or_cancelled),
         TEST (test_owing__a_quote_says_what_goes_back),
         TEST (test_owing__a_member_without_money_books_but_sees_no_bill),

@@ -34,6 +34,7 @@ struct closing {
     struct affected affected[SERVICE_PAGE_SCANNED_MAX];
     struct closure_scope scope;
     bool is_preview;
+    bool acts; /* it is no preview, or one in a draft */
     struct closure_reply reply;
 };
 
@@ -372,8 +373,8 @@ static void close_booking (struct service_call *call, struct closing *closing, c
     call->follower = booked.has_series && is_among (closing->series, closing->changed, &booked.series) ? id : NULL;
     bool is_listed =
         reply->bookings_count < CLOSURE_REPLY_BOOKINGS_COUNT_MAX && row.count > 0; /* a hold may have expired */
-    const bool is_later = closing->is_preview ? !is_listed || (closing->request->move && draft_is_full (call))
-                                              : closing->changed == CHANGED_MAX;
+    const bool is_later = closing->changed == CHANGED_MAX ||
+                          (closing->is_preview && (!is_listed || (closing->acts && draft_is_full (call))));
     if (row.count > 0 && closing->request->move && !is_later)
         moved = move_stays (call, closing, id);
     if (moved != SIZE_MAX) {
@@ -385,9 +386,9 @@ static void close_booking (struct service_call *call, struct closing *closing, c
         reply->remaining++;
         is_listed = false;
         row.outcome = 0;
-    } else if (row.count > 0 && row.outcome != CLOSURE_OUTCOME_KEPT && !closing->is_preview) {
+    } else if (row.count > 0 && row.outcome != CLOSURE_OUTCOME_KEPT && closing->acts) {
         if (row.outcome == CLOSURE_OUTCOME_MOVED ||
-            closure_give_up (call, closing->request, &booked, rest.items, rest.items_count).status == STATUS_OK)
+            closure_give_up (call, closing->request, &booked, rest.items, rest.items_count, &row))
             closing->series[closing->changed++] =
                 row.outcome == CLOSURE_OUTCOME_MOVED ? (struct id){{0}} : booked.series;
         else
@@ -427,11 +428,12 @@ void closure_close (struct service_call *call)
             "there is a booking in this period now; preview the closure again", NULL);
         return;
     }
-    if (!closing->is_preview)
-        (void) change_offers (call, closing, true);
     closure_find_candidates (call, &closing->scope);
     closing->reply.bookings = service_alloc (call, CLOSURE_REPLY_BOOKINGS_COUNT_MAX * sizeof *closing->reply.bookings);
     struct service_call *acting = closing->is_preview && request->move ? draft_begin (call) : call;
+    closing->acts = !closing->is_preview || request->move;
+    if (closing->acts)
+        (void) change_offers (acting, closing, true);
     for (size_t i = 0; i < closing->count && !acting->damaged; i++)
         close_booking (acting, closing, &closing->affected[i].reservation);
     if (acting->damaged)

@@ -163,7 +163,7 @@ void closure_report_move (struct service_call *call, struct closure_booking *row
     call->arena->used = mark;
 }
 
-struct services_reply closure_give_up (struct service_call *call, const struct closure_request *request,
+static struct services_reply end_items (struct service_call *call, const struct closure_request *request,
     const struct reservation *booked, struct reserve_item *rest, size_t count)
 {
     const bool has_reason = request->reason.len > 0 && call->rules >= RULES_6;
@@ -185,11 +185,28 @@ struct services_reply closure_give_up (struct service_call *call, const struct c
             .reason = has_reason ? request->reason : (struct bytes){0}});
 }
 
+bool closure_give_up (struct service_call *call, const struct closure_request *request,
+    const struct reservation *booked, struct reserve_item *rest, size_t count, struct closure_booking *row)
+{
+    const bool tells_refund = request->move || request->has_units;
+    const uint64_t before = tells_refund ? reserve_refunding (call, &booked->reservation, false) : 0;
+    if (end_items (call, request, booked, rest, count).status != STATUS_OK)
+        return false;
+    if (tells_refund)
+        row->refund_minor += amount_less (reserve_refunding (call, &booked->reservation, false), before);
+    return true;
+}
+
 void closure_add_row (
     struct service_call *call, const struct id *provider, struct closure_booking row, struct closure_reply *reply)
 {
     row.guest = reserve_guest_name (call, &row.reservation, provider);
     row.has_guest = row.guest.len > 0;
     row.reference = reserve_reference (call, &row.reservation);
+    row.has_refund_minor = row.has_currency = row.refund_minor > 0;
+    if (row.has_currency) {
+        const struct offer_head head = offer_head_of (call, &row.offer);
+        row.currency = bytes_of (service_clone (call, head.currency, 1, 0, sizeof head.currency), sizeof head.currency);
+    }
     reply->bookings[reply->bookings_count++] = row;
 }

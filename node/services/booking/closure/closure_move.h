@@ -41,9 +41,10 @@ bool closure_move_stay (
 /* Completes the row of a booking whose stay i has another unit now. A guest who chose the old one gets a mail. */
 void closure_report_move (struct service_call *call, struct closure_booking *row, size_t i);
 
-/* Leaves the booking with the items of `rest`, or ends it if there are none. It charges no fee. */
-struct services_reply closure_give_up (struct service_call *call, const struct closure_request *request,
-    const struct reservation *booked, struct reserve_item *rest, size_t count);
+/* Leaves the booking with the items of `rest`, or ends it if there are none. It charges no fee, and adds the refund
+ * to the row. False if the caller cannot do that. */
+bool closure_give_up (struct service_call *call, const struct closure_request *request,
+    const struct reservation *booked, struct reserve_item *rest, size_t count, struct closure_booking *row);
 
 /* Adds the guest and the reference, and appends the row. */
 void closure_add_row (

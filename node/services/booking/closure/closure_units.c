@@ -114,7 +114,7 @@ static void evict (struct service_call *call, struct blocking *blocking, const s
         const bool is_given_up =
             reserve_load (call, &occupant->reservation, &booked) &&
             items_without (call, &booked, units_join_lead (&booking, &booking.stays[i]), rest, &count) &&
-            closure_give_up (call, blocking->scope.request, &booked, rest, count).status == STATUS_OK;
+            closure_give_up (call, blocking->scope.request, &booked, rest, count, row);
         row->outcome = !is_given_up ? CLOSURE_OUTCOME_KEPT
                        : count > 0  ? CLOSURE_OUTCOME_SHORTENED
                                     : CLOSURE_OUTCOME_CANCELLED;

@@ -19,6 +19,7 @@ import { toast } from "@/ui/toast";
 import { byText, periodText } from "../shared/bookings";
 import { DayField } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
+import { refundText } from "../shared/quote";
 import { TimeField } from "../shared/time-field";
 import { businessDay } from "./business-day";
 import { unitName } from "./closures";
@@ -109,6 +110,7 @@ function AffectedList({ affected, offers }: { affected: Affected; offers: Offer[
                   <td>{dotted(offer?.name, periodText(booking, provider.zone, offer))}</td>
                   <td>
                     <strong>{outcomeText(booking, offer)}</strong>
+                    {booking.currency && <p>{refundText({ ...booking, currency: booking.currency })}</p>}
                   </td>
                 </tr>
               );
