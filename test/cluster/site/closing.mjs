@@ -83,10 +83,10 @@ task ("S5: the host and the guest of a dinner restaurant choose among its openin
   const guests = await times (await visit (`${house.path}/table`));
   assert.deepEqual ([guests[0], guests.at (-1)], ["16:00", "22:45"]);
   const page = await visit (`${house.staff}/tables`, { user: await dining.member (house, "staff") });
-  await press (page, "Book a table");
-  assert.deepEqual (await times (dialog (page)), [...guests, "Show all times"]);
-  await enter (dialog (page), { Time: "Show all times" });
-  assert.equal (await dialog (page).getByLabel ("Time", { exact: true }).inputValue (), "19:00");
-  await enter (dialog (page), { Time: "15:00" });
+  await page.getByRole ("link", { name: "New booking" }).click ();
+  assert.deepEqual (await times (page), [...guests, "Show all times"]);
+  await enter (page, { Time: "Show all times" });
+  assert.equal (await page.getByLabel ("Time", { exact: true }).inputValue (), "19:00");
+  await enter (page, { Time: "15:00" });
   await button (page, "Book 15:00 to 16:30").waitFor ();
 });

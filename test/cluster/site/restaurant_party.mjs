@@ -65,7 +65,11 @@ for (const [deposit, rest] of [[500, "£1.50"], [1000]])
     await see (page, `The deposit of £${deposit / 50}.00 is deducted first.`);
     await press (page, "Take payment");
     if (rest) await press (page, `Record ${rest} in cash`);
-    else await see (page, "Hand £8.50 back to the guest.");
+    else {
+      await see (page, "The deposit pays the whole meal, and £8.50 goes back to the guest.");
+      await press (page, "Settle the bill");
+    }
+    if (!rest) await see (page, "Hand £8.50 back to the guest.");
     await see (page, "the table is free");
     assert.deepEqual ((await ordersOf (house)).map (one => one.due_minor), [0, 0]);
   });

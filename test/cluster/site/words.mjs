@@ -63,7 +63,7 @@ task ("S6: times, dates and choices are shown whole on a phone, in a 12-hour bro
       faults.push (...(await clipped (page)).map (fault => `${locale} ${path} ${fault}`));
     }
     if (locale !== "en-US") continue;
-    await page.goto (`/staff/${club.id}/new`);
+    await page.goto (`${house.staff}/settings/hours`);
     await page.locator ("input[type=time]").first ().fill ("21:00");
     await checkPage (page, "whole-time");
   }

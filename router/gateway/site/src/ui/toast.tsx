@@ -14,11 +14,19 @@ let show: (toast: Toast | undefined) => void = () => {};
 
 export const toast = (text: string, options: Omit<Toast, "text"> = {}) => show({ text, ...options });
 
-/** Says what was done, if anything needs saying. With a `warning` from the server's reply, it stays in sight. */
-export function toastReply({ warning }: { warning?: string }, done = "", options: Pick<Toast, "undo"> = {}) {
-  const text = warning ? sentences(done && asSentence(done), t("Warning: {warning}.", { warning })) : done;
+/** Says what was done, if anything needs saying. If the server's reply has a `warning`, `risk` stays in sight too. */
+export function toastReply(
+  { warning }: { warning?: string },
+  risk: string,
+  done = "",
+  options: Pick<Toast, "undo"> = {},
+) {
+  const text = warning ? sentences(done && asSentence(done), risk) : done;
   if (text) toast(text, { ...options, danger: warning !== undefined });
 }
+
+export const toastCheckIn = (reply: { warning?: string }, done?: string, options?: Pick<Toast, "undo">) =>
+  toastReply(reply, t("Earlier guests have not checked out. See that they have left."), done, options);
 
 export function ToastHost() {
   const [current, setCurrent] = useState<Toast | undefined>(undefined);

@@ -106,7 +106,10 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
       return;
     const { whole } = booking;
     try {
-      toastReply(await write("post", "/v1/reservations/{id}/reinstate", { id: whole ?? id }, whole ? {} : { version }));
+      toastReply(
+        await write("post", "/v1/reservations/{id}/reinstate", { id: whole ?? id }, whole ? {} : { version }),
+        t("The time zone has changed since the cancellation. Check the booking's time."),
+      );
     } catch (error) {
       if (!isRefusal(error, "NO_RESERVATION", "NOT_YOURS")) throw error;
       throw new InputError(t("Other businesses are in this booking, so you cannot reinstate it. Make a new booking."));

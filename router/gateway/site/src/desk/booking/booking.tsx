@@ -132,6 +132,7 @@ export default function BookingPage({ id }: PageProps<"id">) {
               {seesMoney && !booking.replaces && (
                 <Folio
                   about={id}
+                  isCancelled={booking.state === "cancelled"}
                   isHold={
                     booking.stage === "held" &&
                     !booking.pay_later &&

@@ -7,7 +7,7 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { Loaded } from "@/ui/page";
-import { toastReply } from "@/ui/toast";
+import { toastCheckIn } from "@/ui/toast";
 import { InvoiceWarning } from "../money/invoices";
 import { momentText, stageOf, type Booking, type Item } from "../shared/bookings";
 import { checkIn } from "./check-in";
@@ -36,7 +36,7 @@ export function LateArrival({ booking, room, onClose }: TaskProps & { room?: Ite
   const quote = useQuery(() => ask("/v1/reservations/{id}/move/quote", { id }, { items }), [id, items]);
   const finish = async (now: { version: number }) => {
     if (room)
-      toastReply(
+      toastCheckIn(
         await write("post", "/v1/reservations/{id}/check-in", { id }, { item: room.number, version: now.version }),
       );
     else await checkIn(provider, { ...booking, version: now.version });

@@ -37,7 +37,7 @@ export function LeftOrMissing({ id, wasOwn }: { id: string; wasOwn: boolean }) {
       actions={bill && bill.owed_minor > 0 && <ActionButton onClick={waive}>{t("Waive fees")}</ActionButton>}
     >
       <p>{returnText()}</p>
-      {bill && <Folio about={id} />}
+      {bill && <Folio about={id} isCancelled />}
       <a href={staffUrl(provider, "/bookings")}>{t("Bookings")}</a>
     </Page>
   );

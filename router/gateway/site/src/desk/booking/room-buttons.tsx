@@ -8,7 +8,7 @@ import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
-import { toastReply } from "@/ui/toast";
+import { toastCheckIn } from "@/ui/toast";
 import { roomText, stageOf, stages, type Booking, type Item } from "../shared/bookings";
 import { refundText } from "../shared/quote";
 import { hasMissed, LateArrival } from "./late-arrival";
@@ -61,7 +61,7 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
     const text = t("The price stays the same. To charge only the nights used, change the booking first.");
     const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
     if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
-      toastReply(await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version }));
+      toastCheckIn(await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version }));
   };
   // One room of a stay cannot be a no-show by itself.
   const cancel = async () => {

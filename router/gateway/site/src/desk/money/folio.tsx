@@ -37,11 +37,13 @@ interface Props {
   about: string;
   isOrder?: boolean;
   isHold?: boolean;
+  /** It takes no tip. */
+  isCancelled?: boolean;
   /** The page on which it is paid together with other bills. */
   payUrl?: string;
 }
 
-export function Folio({ about, isHold, isOrder, payUrl }: Props) {
+export function Folio({ about, isHold, isCancelled, isOrder, payUrl }: Props) {
   const provider = useProvider();
   const title = provider.kind === "hotel" && !isOrder ? t("Folio") : t("Bill");
   const [paying, setPaying] = useState(false);
@@ -87,7 +89,11 @@ export function Folio({ about, isHold, isOrder, payUrl }: Props) {
                 )}
                 {due === 0 && lines && (
                   <button onClick={() => setPaying(true)}>
-                    {bill.open ? t("Take an advance or a tip") : t("Record a transfer or a tip")}
+                    {bill.open
+                      ? t("Take an advance or a tip")
+                      : isCancelled
+                        ? t("Record a transfer")
+                        : t("Record a transfer or a tip")}
                   </button>
                 )}
                 {choices.length > 0 && <button onClick={() => setMoving(true)}>{t("Move money")}</button>}
@@ -117,6 +123,7 @@ export function Folio({ about, isHold, isOrder, payUrl }: Props) {
                   bill={bill}
                   hasLines={lines !== undefined}
                   isHold={isHold}
+                  isCancelled={isCancelled}
                   lines={lines}
                   onClose={() => setPaying(false)}
                 />

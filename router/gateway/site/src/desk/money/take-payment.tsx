@@ -46,12 +46,14 @@ type Draft = {
 export function TakePayment({
   bill,
   isHold = false,
+  isCancelled = false,
   hasLines = false,
   lines = [],
   onClose,
 }: {
   bill: Schemas["Bill"];
   isHold?: boolean;
+  isCancelled?: boolean;
   /** See readBill. */
   hasLines?: boolean;
   lines?: BillLine[];
@@ -146,7 +148,7 @@ export function TakePayment({
             {...bind("forAll")}
           />
         )}
-        {hasLines && (bill.owed_minor > 0 || !bill.open) && (
+        {hasLines && !isCancelled && (bill.owed_minor > 0 || !bill.open) && (
           <MoneyField label={t("Of which a tip")} currency={currency} {...bind("tip")} />
         )}
         <TenderField {...bind("method")} />

@@ -9,7 +9,7 @@ import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { SeparateBookings } from "../joint/successors";
-import { goesBackText, paidOf, useBills } from "../payment/bills";
+import { paidOf, refundText, useBills } from "../payment/bills";
 import type { Expanded } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
@@ -35,7 +35,8 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
       <Loaded query={answer}>
         {({ quote, refusal }) => {
           if (!quote) return <ErrorMessage error={refusal} />;
-          const { fee_minor: fee, due_minor: due = 0, refund_minor: refund = 0, currency } = quote;
+          const { fee_minor: fee, due_minor: due = 0, currency } = quote;
+          const refund = refundText(quote, bills, fee + earlier);
           return (
             <Form
               danger
@@ -53,7 +54,7 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
                 {earlier > 0 && <Amount label={t("Fees for earlier changes")} amount={money(earlier, currency)} />}
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
               </dl>
-              {refund > 0 && <strong>{goesBackText(refund, currency, bills)}</strong>}
+              {refund && <strong>{refund}</strong>}
               {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
             </Form>
           );

@@ -135,7 +135,9 @@ export function ChangeRequest({ request, expanded, id, booking }: Props) {
 
 /** On the booking's page. A mail's link cannot open the request's page, so the request is accepted here. */
 export function PendingChanges({ booking, onMove }: Omit<ApprovedProps, "request">) {
-  const { data = [] } = useQuery(() => readChangeRequests(booking), [booking.id], { refreshMs: isMailLink() ? 15000 : undefined });
+  const { data = [] } = useQuery(() => readChangeRequests(booking), [booking.id], {
+    refreshMs: isMailLink() ? 15000 : undefined,
+  });
   return (
     <>
       {data.map(request => (

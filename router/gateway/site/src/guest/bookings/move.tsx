@@ -20,7 +20,7 @@ import { venueText } from "../checkout/event";
 import type { Deposit } from "../joint/deposits";
 import { SeparateBookings } from "../joint/successors";
 import { useChangeVenue } from "../joint/venue";
-import { goesBackText, type Bill } from "../payment/bills";
+import { refundText, type Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
 import { useAcceptance } from "../privacy/accept";
 import { readExpanded } from "../shared/expand";
@@ -110,10 +110,11 @@ export function Sums({ booking, price }: { booking: Reservation; price: Price })
 }
 
 function NewPrice({ booking, expanded, bills, quote }: Props & { quote: Schemas["ReserveQuoteReply"] }) {
+  const refund = refundText(quote, bills, quote.total_minor + quote.fee_minor + (booking.fee_minor ?? 0));
   return (
     <div class="notice stack" role="status">
       <Sums booking={booking} price={quote} />
-      {!!quote.refund_minor && <strong>{goesBackText(quote.refund_minor, quote.currency, bills)}</strong>}
+      {refund && <strong>{refund}</strong>}
       <Terms
         periods={quote.cancellation}
         lines={quote.lines}

@@ -29,6 +29,16 @@ export function goesBackText(refund: number, currency: string, bills: Bill[]): s
   return t("{amount} is refunded to you.", { amount });
 }
 
+/** What a quote gives back. It has no refund for a booking in several shards, where one bill may also stay unpaid. */
+export function refundText(quote: { refund_minor?: number; currency: string }, bills: Bill[], owedAfter: number) {
+  const least = bills.reduce((sum, bill) => sum + paidOf(bill), 0) - owedAfter;
+  const { refund_minor: refund = least, currency } = quote;
+  if (refund <= 0) return "";
+  return quote.refund_minor === undefined && owedAfter > 0
+    ? t("At least {amount} is refunded to you.", { amount: money(refund, currency) })
+    : goesBackText(refund, currency, bills);
+}
+
 export const payLaterText = (providers: Provider[]) =>
   providers.every(({ kind }) => kind === "hotel")
     ? t("You can pay at the hotel.")

@@ -244,7 +244,8 @@ const authorisedLabel = (payments: Bill["payments"]) =>
     ? t("Authorised, not yet charged")
     : t("Paid in advance");
 
-const wasAuthorised = ({ steps }: Payment) => steps.some(({ kind, result }) => kind === "authorize" && result === "done");
+const wasAuthorised = ({ steps }: Payment) =>
+  steps.some(({ kind, result }) => kind === "authorize" && result === "done");
 
 const refundedOf = ({ payments }: Bill) => payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
 

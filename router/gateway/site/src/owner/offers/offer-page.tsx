@@ -18,7 +18,10 @@ function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
   const archive = async () => {
     const text = t("Guests can no longer book it. Existing bookings stay, and you can restore it later.");
     if (await confirm({ title: t("Archive {name}?", { name }), text, button: t("Archive it"), danger: true }))
-      toastReply(await write("post", "/v1/offers/{id}/archive", { id }, {}));
+      toastReply(
+        await write("post", "/v1/offers/{id}/archive", { id }, {}),
+        t("It still has bookings. Another offer could sell their dates again."),
+      );
   };
   const setState = () => write("put", "/v1/offers/{id}/state", { id }, { state: state === "open" ? "paused" : "open" });
   if (archived)

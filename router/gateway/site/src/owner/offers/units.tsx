@@ -105,6 +105,7 @@ export function Units({ offer }: { offer: Offer }) {
     change({ names: "" });
     toastReply(
       { warning },
+      t("A portal has guests without a booking here. Check that they still have a room."),
       sentences(
         t("{units} added.", { units: counted(units.length, noun) }),
         unassigned && t("Bookings without a {noun}: {count}.", { ...noun, count: unassigned }),

@@ -22,7 +22,7 @@ export async function askFirst<Reply extends { warning?: string }>(
   } catch (error) {
     if (isRefusal(error, "UPGRADE_PENDING")) {
       const reply = await send(); // before cluster version 6, there is no such question
-      toastReply(reply);
+      toastReply(reply, risk);
       return reply;
     }
     if (!isRefusal(error, "NOT_KEPT")) throw error;

@@ -9,7 +9,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
-import { toastReply } from "@/ui/toast";
+import { toastCheckIn } from "@/ui/toast";
 import { dueOf, readPartyBills, unpaidBills } from "../party/bills";
 import { stageLooks, type Party } from "./service";
 
@@ -26,7 +26,7 @@ export async function attend(
   const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version, if_paid });
   const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: after.version });
   const tables = step === "check-in" && after.assignments?.at(-1)?.units.join(" + ");
-  toastReply(after, `${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
+  toastCheckIn(after, `${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
 }
 
 async function seat(party: Party) {

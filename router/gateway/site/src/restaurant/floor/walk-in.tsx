@@ -7,7 +7,7 @@ import { t } from "@/lib/i18n";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
-import { toastReply } from "@/ui/toast";
+import { toastCheckIn } from "@/ui/toast";
 import { freeUntil, seatsOf, type Service } from "./service";
 import { TablePicker } from "./table-picker";
 
@@ -64,7 +64,7 @@ export function WalkInDialog({
         },
       );
       const units = seated.assignments?.[0]?.units.join(" + ");
-      toastReply(
+      toastCheckIn(
         seated,
         units ? t("Seated {people} at table {tables}", { people, tables: units }) : t("Seated {people}", { people }),
       );

@@ -89,7 +89,12 @@ function StaffOrder({ order }: { order: Order }) {
         </section>
         <div class="stack no-print">
           {isDesk && (
-            <Folio isOrder about={order.id} payUrl={order.party && staffUrl(provider, `/tables/${order.party}`)} />
+            <Folio
+              isOrder
+              isCancelled={["declined", "cancelled", "expired"].includes(order.state)}
+              about={order.id}
+              payUrl={order.party && staffUrl(provider, `/tables/${order.party}`)}
+            />
           )}
           <BookingConversation key={order.id} booking={order} desk={provider} />
           <section class="card stack">

@@ -45,10 +45,11 @@ export const paidDeposit = (table: Bill) =>
 /** The last order takes all that is left of it, so that the server gives back what the meal did not use up. */
 export async function deductDeposit({ booking, table, orders }: PartyBills, provider: string) {
   const unpaid = orders.filter(({ order, bill }) => order.state !== "placed" && bill.due_minor);
+  const last = orders.some(({ order }) => order.state === "placed") ? undefined : unpaid.at(-1);
   let left = paidDeposit(table);
   for (const one of unpaid) {
     if (left <= 0) return;
-    const amount_minor = one === unpaid.at(-1) ? undefined : Math.min(left, one.bill.due_minor ?? 0);
+    const amount_minor = one === last ? undefined : Math.min(left, one.bill.due_minor ?? 0);
     const request = { source: "deposit", target: one.order.id, amount_minor, provider } as const;
     left -= (await write("post", "/v1/bills/{about}/transfer", { about: booking.id }, request)).amount_minor;
   }

@@ -11,6 +11,7 @@ import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
 import { Badge, Loaded, Page } from "@/ui/page";
 import { OrderLines } from "../order/lines";
 import { numberOf, PaidBadge, StateBadge } from "../orders/describe";
@@ -37,6 +38,11 @@ function PartyBill({ party }: { party: PartyBills }) {
   const onPaid = () => freeTableIfPaid(booking);
   const open = async (dialog: typeof Pay) => {
     if (deposit > 0) {
+      const rest = deposit - dueOf(orders);
+      const text = t("The deposit pays the whole meal, and {amount} goes back to the guest.", {
+        amount: money(rest, currency),
+      });
+      if (rest > 0 && !(await confirm({ title: t("Settle the bill?"), text, button: t("Settle the bill") }))) return;
       await deductDeposit(party, provider.id);
       if (unpaidBills(await readPartyBills(booking.id, provider.id)).length === 0) return onPaid();
     }
