@@ -231,11 +231,12 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     struct mail_limit *limit = run->worker->mail_limit;
     struct reader reader;
     bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
+    const bool is_resent = about->news == MAIL_BOOKED && task->data.len > 1;
     if (about->news == MAIL_CHANGED && about->withdrawal == NULL && was_approved (reservation))
         about->news = MAIL_BOOKED;
     /* A part of a booking over several shards: the guest is told of the whole. */
     if (!maitre_id_is_zero (&reservation->whole) ||
-        (describes && about->next_date == NULL && about->withdrawal == NULL &&
+        (describes && !is_resent && about->next_date == NULL && about->withdrawal == NULL &&
             mail_limit_is_repeat (limit, reservation)))
         return TASK_DONE;
     if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader))

@@ -9,12 +9,13 @@ static bool is_local (const struct heard *heard, const struct maitre_id *provide
     return 1 + maitre_id_hash (provider) % heard->worker->shards_count == heard->shard;
 }
 
-/* `number` is the version of an order or reservation, or a receipt's number. A notification also has the event's actor, or the business that has joined. */
+/* `number` is the version of an order or reservation, or a receipt's number. A notification also has the event's actor, or the business that has joined.
+ * A confirmation has the version only if it is sent again on purpose. */
 static void add (struct heard *heard, const struct maitre_id *provider, enum mail_news news, uint64_t number)
 {
     uint8_t data[MAIL_TASK_BYTES + sizeof (struct maitre_id)] = {
         (uint8_t) news, (uint8_t) (number >> 24), (uint8_t) (number >> 16), (uint8_t) (number >> 8), (uint8_t) number};
-    bool is_short = news == MAIL_BOOKED || news == MAIL_DECLINED || news == MAIL_PLACE;
+    bool is_short = (news == MAIL_BOOKED && !heard->event->resend) || news == MAIL_DECLINED || news == MAIL_PLACE;
     memcpy (data + MAIL_TASK_BYTES, news == MAIL_NOTIFY_JOINED ? &heard->event->joined : &heard->event->actor,
         sizeof (struct maitre_id));
     struct maitred_task task = {.kind = MAITRED_TASK_KIND_MAIL,

@@ -232,6 +232,8 @@ static void put_line (struct text *text, const struct maitred_order_line *line)
         put (text, "%s%s", i > 0 ? ", " : " + ", line->options[i]);
     if (line->quantity > 1)
         put (text, " x %u", line->quantity);
+    if (line->refunded > 0)
+        put (text, " (%s: %u)", word (text, MAIL_WORD_GIVEN_BACK), line->refunded);
     put (text, "\r\n");
 }
 

@@ -4,7 +4,7 @@ import { call } from "../gateway/door.mjs";
 import { api, checkPage, phone, task, visit } from "./browser.mjs";
 import { date, hotel, stored } from "./desk_hotel.mjs";
 import { book, inDays, offer } from "./guest_town.mjs";
-import { dialog, enter, press, see } from "./owner_helpers.mjs";
+import { dialog, enter, press, see, withMail } from "./owner_helpers.mjs";
 import * as dining from "./restaurant.mjs";
 import { button, inSlots, nameUnits, slot, venue } from "./venue.mjs";
 
@@ -34,11 +34,12 @@ task ("S1: a clerk closes a room type after a burst pipe, and one guest gets the
   assert.equal ((await api ("GET", `/v1/offers/${inn.double}`)).closures, undefined);
 });
 
-task ("S1: a club closes one court from its diary, which is its only calendar", async () => {
+task ("S1: a club closes one court from its diary, which is its only calendar", () => withMail (async mailTo => {
   const club = await venue ("sports_club");
   const courts = await offer (club, "Tennis", { kind: "sport", ...inSlots (30), price_minor: 800, people: undefined });
   await nameUnits (courts, "1", "2");
-  await book ([slot (courts, 2, "10:00", "11:00")], undefined, { unit: "1", contact: { name: "Ben Okri" } });
+  await book ([slot (courts, 2, "10:00", "11:00")], undefined, { unit: "1", contact: { name: "Ben Okri", email: "ben@example.com" } });
+  await mailTo ("ben@example.com", "", " 1), ");
   const desk = await club.staff (`/plan?day=${inDays (2)}`);
   await desk.waitForURL (/diary\?day=/);
   await press (desk, "Close for a time");
@@ -47,11 +48,12 @@ task ("S1: a club closes one court from its diary, which is its only calendar", 
   await checkPage (desk, "close-court");
   await press (desk, "Close and move 1 booking");
   await desk.getByRole ("link", { name: "10:00–11:00 Ben Okri Court 2" }).waitFor ();
+  await mailTo ("ben@example.com", "", " 2), ");
   await press (desk, "Week");
   await see (desk, /^Closed .* · New net · Court 1$/);
   await openAgain (desk);
   assert.deepEqual ((await api ("GET", `/v1/providers/${club.id}/plan?day=${inDays (2)}`)).blocks, []);
-});
+}));
 
 task ("S1: an owner closes the restaurant for a day, which cancels its tables and stops orders", async () => {
   const house = await dining.restaurant (), { id: table } = await dining.tables (house, 4, ["1", "2"]);

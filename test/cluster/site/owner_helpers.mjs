@@ -78,7 +78,8 @@ export async function withMail (work, options = []) {
   const server = await mailServer ();
   await withWorker ([`--mail ${server.url}`, "--mail-from desk@example.com", ...options], async () => {
     await until (async () => (await api ("GET", "/v1/login/options")).mail, "the worker leads");
-    await work ((to, subject) => until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject)), subject));
+    await work ((to, subject, text = "") =>
+      until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject) && mail.text.includes (text)), subject + text));
   });
 }
 
