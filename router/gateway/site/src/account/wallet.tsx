@@ -3,9 +3,11 @@ import { read } from "@/api/client";
 import { usePages, useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
+import { useNavigate } from "@/lib/address";
 import { formatTime, localZone } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { ActionButton } from "@/ui/action";
 import { Loaded, Page, PagedList } from "@/ui/page";
 import { AccountTabs } from "./tabs";
 import { TopUp } from "./top-up";
@@ -14,6 +16,20 @@ function describe({ other, amount_minor }: Schemas["LedgerEntry"]): string {
   if (other === "outside") return amount_minor > 0 ? t("Paid in") : t("Paid out");
   if (other === "card") return amount_minor > 0 ? t("Top-up by card") : t("Returned to your card");
   return amount_minor > 0 ? t("Refund") : t("Payment");
+}
+
+/** An entry names only its payment. */
+function BookingButton({ payment }: { payment: string }) {
+  const navigate = useNavigate();
+  const open = async () => {
+    const { about, kind } = await read("/v1/payments/{id}", { id: payment });
+    navigate(`/${kind === "order" ? "orders" : "bookings"}/${about}`);
+  };
+  return (
+    <ActionButton class="quiet small" onClick={open}>
+      {t("What for?")}
+    </ActionButton>
+  );
 }
 
 function History({ owner }: { owner: string }) {
@@ -36,6 +52,7 @@ function History({ owner }: { owner: string }) {
                   {entry.note ?? describe(entry)}
                   <small>{formatTime(entry.at, localZone)}</small>
                 </span>
+                {entry.payment && entry.other !== "card" && <BookingButton payment={entry.payment} />}
                 <strong class={entry.amount_minor > 0 ? "number wallet-credit" : "number"}>
                   {entry.amount_minor > 0 && "+"}
                   {money(entry.amount_minor, entry.currency)}

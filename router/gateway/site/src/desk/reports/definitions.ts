@@ -39,7 +39,7 @@ function cellOf<Row extends Base>([, form, valueOf]: Column<Row>, row: Row) {
   if (value === undefined) return "–";
   if (form === "money") return money(value, row.currency);
   return form === "percent"
-    ? percent(Math.round(value / 10) * 10)
+    ? percent(value % 10 === 5 ? value : Math.round(value / 10) * 10) // the server has rounded, maybe up to this half
     : value.toLocaleString(locale(), { useGrouping: false });
 }
 

@@ -268,6 +268,9 @@ export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
             <strong>{money(amount, currency)}</strong>
           </p>
         ))}
+      {bill.payments.some(({ step }) => step?.kind === "refund" && step.result === "refused") && (
+        <p class="notice warning">{t("The refund to your card has failed. Please ask the business for it.")}</p>
+      )}
     </>
   );
 }
