@@ -149,8 +149,11 @@ static struct overview_node node_row (
     struct overview *overview, const struct status_reply *best, const struct cluster_node *member)
 {
     const struct status_reply *own = reply_of (overview, member->node);
-    struct overview_node out = {
-        .node = member->node, .endpoint = member->client_endpoint, .replicas = member->replicas};
+    struct overview_node out = {.node = member->node,
+        .endpoint = member->client_endpoint,
+        .replicas = member->replicas,
+        .has_group = member->has_group,
+        .group = member->group};
     if (own == NULL)
         return out;
     out.answers = out.has_doubts = out.has_uptime_ms = true;

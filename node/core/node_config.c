@@ -289,6 +289,9 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     "cluster/shards",
     /* The replication factor that the cluster was created with. It cannot be changed. Default: 3. */
     "cluster/replication",
+    /* 1 if the cluster was created with its shards on groups of nodes. It cannot be changed here; use `maitre cluster
+     * regroup`. Default: 0. */
+    "cluster/groups",
     /* A node that is unreachable for this many seconds is removed automatically. The maximum is one year. Use the
      * same value on all nodes. Default: 0 (never). */
     "cluster/replace_after_s",
@@ -406,6 +409,7 @@ enum status node_config_load (const char *path, struct node_config *config, stru
     read_path (&reader, "data", name, config->data);
     config->shards = (uint32_t) read_number (&reader, "cluster/shards", 0, 1, SHARDS_MAX);
     config->replication = (uint32_t) read_number (&reader, "cluster/replication", 0, 1, 7);
+    config->groups = read_number (&reader, "cluster/groups", 0, 0, 1) == 1;
     config->replace_after_s = (uint32_t) read_number (&reader, "cluster/replace_after_s", 0, 0, 31536000);
     config->election_timeout_ms = (uint32_t) read_number (
         &reader, "cluster/election_timeout_ms", 0, ELECTION_TIMEOUT_MS_MIN, ELECTION_TIMEOUT_MS_MAX);

@@ -15,6 +15,7 @@
  *       key = node-1.secret         only with CURVE
  *       shards = 64                 user shards; fixed when the cluster is made
  *       replication = 3             at most as many as there are nodes
+ *       groups = 0                  1 founds it with each shard on one group of nodes
  *   metrics
  *       endpoint = 127.0.0.1:7701   absent: no metrics
  *   limits                          all optional, see struct node_limits
@@ -75,6 +76,7 @@ struct node_config {
     char secret_path[NODE_PATH_BYTES];
     uint32_t shards;
     uint32_t replication;
+    bool groups;
     uint32_t replace_after_s; /* a node that is missed for so long is removed; 0: never */
     uint32_t election_timeout_ms;
     char metrics_address[64]; /* "" without metrics */

@@ -12,6 +12,7 @@
 #include "node/engine/engine.h"
 #include "node/identity/cluster_files.h"
 #include "node/daemon/text_out.h"
+#include "node/placement/placement_groups.h"
 
 #define NODES_MAX 99
 #define DATA_BYTES_MAX 512
@@ -22,14 +23,14 @@ struct plan {
     const char *data;  /* NULL: beside the configuration */
     const char *hosts; /* separated by commas; one is every node's */
     unsigned long nodes, port, shards, replication;
-    bool curve, faults;
+    bool curve, faults, groups;
 };
 
 static void usage (FILE *out)
 {
     fprintf (out, "usage: maitred create-cluster --dir DIR [--nodes 3] [--port 7400] [--shards 64]\n"
                   "           [--replication 3] [--host 127.0.0.1] [--hosts A,B,C] [--data DIR]\n"
-                  "           [--no-curve] [--faults]\n\n"
+                  "           [--groups] [--no-curve] [--faults]\n\n"
                   "Creates DIR with the cluster secret, a key and a configuration (node-N.conf) for\n"
                   "each node, the node list (nodes.conf), the client file (cluster.client) and an\n"
                   "API key with every role (admin.token).\n\n"
@@ -39,6 +40,7 @@ static void usage (FILE *out)
                   "                   metrics\n"
                   "  --shards N       the number of data partitions; it cannot be changed later\n"
                   "  --replication N  the number of replicas of each shard\n"
+                  "  --groups         place each shard on one group of nodes\n"
                   "  --host HOST      the address or name of the machine that runs all nodes\n"
                   "  --hosts A,B,C    one address or name per node; also sets the number of nodes\n"
                   "  --data DIR       the parent of the data folders data-N (default: as --dir)\n"
@@ -81,6 +83,7 @@ static bool parse (int argc, char **argv, struct plan *plan, int *code)
         {"data", required_argument, NULL, 'D'},
         {"shards", required_argument, NULL, 's'},
         {"replication", required_argument, NULL, 'r'},
+        {"groups", no_argument, NULL, 'g'},
         {"no-curve", no_argument, NULL, 'C'},
         {"faults", no_argument, NULL, 'f'},
         {"help", no_argument, NULL, 'h'},
@@ -117,6 +120,9 @@ static bool parse (int argc, char **argv, struct plan *plan, int *code)
             break;
         case 'r':
             fine = number (optarg, 1, 7, "replication", &plan->replication);
+            break;
+        case 'g':
+            plan->groups = true;
             break;
         case 'C':
             plan->curve = false;
@@ -185,13 +191,13 @@ static bool write_config (const struct plan *plan, unsigned node, struct identit
         "    secret = cluster.secret\n"
         "    key = node-%u.secret\n"
         "    shards = %lu\n"
-        "    replication = %lu\n"
+        "    replication = %lu\n%s"
         "metrics\n"
         "    endpoint = 127.0.0.1:%lu\n"
         "log\n"
         "    level = info\n",
         node, node, plan->data != NULL ? plan->data : "", plan->data != NULL ? "/" : "", node, plan->faults, node,
-        plan->shards, plan->replication, plan->port + 300 + node);
+        plan->shards, plan->replication, plan->groups ? "    groups = 1\n" : "", plan->port + 300 + node);
     return identity_file_write (path, false, bytes_of (text, (size_t) len), error) == STATUS_OK;
 }
 
@@ -203,6 +209,10 @@ int create_cluster (int argc, char **argv)
     int code;
     if (!parse (argc, argv, &plan, &code))
         return code;
+    if (plan.groups && !placement_groups_fit ((uint32_t) plan.shards, (uint32_t) plan.replication)) {
+        fprintf (stderr, "maitred create-cluster: " PLACEMENT_GROUPS_NEED "\n");
+        return NODE_EXIT_CONFIG;
+    }
     if (!place_nodes (&plan, &nodes))
         return NODE_EXIT_CONFIG;
     if (!allow_faults (plan.faults) || !package_become_service_user (plan.dir, NULL))

@@ -14,6 +14,7 @@
 
 #include "node/core/failure.h"
 #include "node/daemon/place.h"
+#include "node/placement/placement_groups.h"
 
 #define SHARDS 64
 #define REPLICATION 3 /* as soon as there are three nodes */
@@ -22,7 +23,7 @@
 static int usage (FILE *out, int code)
 {
     fprintf (out, "usage: maitred [--new [--data DIR] [--address ADDRESS[:PORT]] [--shards 64]\n"
-                  "                      [--zone NAME] [--config DIR] [--no-start]]\n\n"
+                  "                      [--groups] [--zone NAME] [--config DIR] [--no-start]]\n\n"
                   "Creates a cluster with this machine as its only node, and runs it. If the\n"
                   "cluster already exists, the node resumes with its data. Add machines with maitre\n"
                   "node invite; with three or more nodes, all data has three replicas.\n\n"
@@ -34,6 +35,7 @@ static int usage (FILE *out, int code)
                   "                Nodes also use PORT+100 and PORT+200; metrics are served on\n"
                   "                127.0.0.1 at PORT+300\n"
                   "  --shards N    the number of data partitions, 1 to 4096; fixed once created\n"
+                  "  --groups      place each shard on one group of nodes as the cluster grows\n"
                   "  --zone NAME   the failure zone. Nodes in one zone may fail together, so\n"
                   "                replicas are spread across zones\n"
                   "  --config DIR  the folder for configuration and keys (default: /etc/maitred if\n"
@@ -125,6 +127,10 @@ static int found (const struct place *place, char config[PATH_MAX])
     static struct cluster_nodes nodes; /* large */
     struct identity_error error = {.text = ""};
     char made[PATH_MAX + 16], at[ENDPOINT_TEXT_BYTES_MAX + 1];
+    if (place->groups && !placement_groups_fit (place->shards, REPLICATION)) {
+        place_fail (PLACEMENT_GROUPS_NEED);
+        return NODE_EXIT_CONFIG;
+    }
     int code = place_prepare (place);
     if (code != NODE_EXIT_OK)
         return code;

@@ -95,6 +95,7 @@ bool place_parse (int argc, char **argv, int words, int (*usage) (FILE *out, int
 {
     static const struct option options[] = {
         {"shards", required_argument, NULL, 's'},
+        {"groups", no_argument, NULL, 'g'},
         {"data", required_argument, NULL, 'd'},
         {"address", required_argument, NULL, 'a'},
         {"zone", required_argument, NULL, 'z'},
@@ -106,7 +107,7 @@ bool place_parse (int argc, char **argv, int words, int (*usage) (FILE *out, int
     const char *data = NULL, *config = NULL;
     bool founds = place->shards > 0, fine = true;
     *code = NODE_EXIT_CONFIG;
-    for (int choice; fine && (choice = getopt_long (argc, argv, "", options + !founds, NULL)) != -1;) {
+    for (int choice; fine && (choice = getopt_long (argc, argv, "", options + (founds ? 0 : 2), NULL)) != -1;) {
         if (choice == 'h') {
             *code = usage (stdout, NODE_EXIT_OK);
             return false;
@@ -117,6 +118,7 @@ bool place_parse (int argc, char **argv, int words, int (*usage) (FILE *out, int
         data = choice == 'd' ? optarg : data;
         config = choice == 'c' ? optarg : config;
         place->zone = choice == 'z' ? optarg : place->zone;
+        place->groups = place->groups || choice == 'g';
         place->files_only = place->files_only || choice == 'n';
     }
     if (fine && optind + words != argc) {
@@ -219,13 +221,13 @@ bool place_write_config (const struct place *place, enum place_origin origin, un
         "    secret = cluster.secret\n"
         "    key = node-%u.secret\n"
         "    shards = %u\n"
-        "    replication = %u\n"
+        "    replication = %u\n%s"
         "metrics\n"
         "    endpoint = 127.0.0.1:%u\n"
         "log\n"
         "    level = info\n",
         node, node, data, origin == PLACE_FOUNDED ? "founded" : "joined", node, shards, replication,
-        place->at.port + PORT_METRICS);
+        place->groups ? "    groups = 1\n" : "", place->at.port + PORT_METRICS);
     int used = snprintf (path, PATH_MAX, "%s/node-%u.conf", place->config, node);
     return (used < PATH_MAX || place_fail ("%s: the path is too long", place->config)) &&
            (identity_file_write (path, false, bytes_of (text, (size_t) len), &error) == STATUS_OK ||

@@ -19,6 +19,7 @@ struct place {
     struct endpoint at; /* for clients, the others follow from it; port 0: not known yet */
     const char *zone;   /* NULL: none */
     unsigned shards;    /* of a cluster that is founded */
+    bool groups;        /* likewise */
     bool files_only;    /* the node is started by somebody else */
 };
 

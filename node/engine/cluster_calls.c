@@ -4,6 +4,7 @@
 #include "node/engine/engine_internal.h"
 #include "node/members/recovery.h"
 #include "node/upkeep/service_failures.h"
+#include "node/placement/placement_groups.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/build.h"
 
@@ -58,6 +59,8 @@ static void fill_node (struct membership *membership, const struct cluster_membe
                                     (member->condition.faults & HEALTH_FAULT_SWITCHED_DOWN) != 0;
     }
     const struct placement *record = &membership->placement.record;
+    row->group = placement_group_of (record, from->node);
+    row->has_group = row->group != 0;
     if (record->has_running && record->running.node == from->node) {
         struct moves_view *view = take (core, 1, sizeof *view);
         moves_look (membership, view);

@@ -1,5 +1,6 @@
 /* Where the replicas are before anything was moved: from the written configuration, the same on all nodes. */
 #include "node/members/membership.h"
+#include "node/placement/placement_layout.h"
 #include "router/ring/ring.h"
 
 /* Replica ids of the first placement follow from the configuration, so that all nodes found the same groups. */
@@ -15,6 +16,36 @@ static struct id ring_point (const struct core *core, uint32_t node)
     for (int i = 0; i < 4; i++)
         id.b[ID_SIZE - 1 - i] ^= (uint8_t) (node >> (8 * i));
     return id;
+}
+
+/* The system shard stays where the ring has put it. */
+static bool place_on_groups (struct core *core, struct node_error *error)
+{
+    struct placement_layout layout;
+    const struct cluster_nodes *nodes = &core->config.nodes;
+    struct placed_member members[CLUSTER_NODES_MAX];
+    uint64_t memory[PLACEMENT_MEMBERS_COUNT_MAX];
+    struct arena arena;
+    arena_init (&arena, memory, sizeof memory);
+    for (uint32_t i = 0; i < nodes->node_count; i++)
+        members[i] = (struct placed_member){.node = i + 1,
+            .state = STANDING_MEMBER,
+            .has_zone = nodes->nodes[i].zone[0] != '\0',
+            .zone = bytes_text (nodes->nodes[i].zone)};
+    const struct first_placement first = {
+        .members = members, .members_count = nodes->node_count, .replication = core->config.replication};
+    if (!placement_groups_fit (core->config.shards, core->config.replication) ||
+        !placement_layout_first (&first, core->config.shards, &arena, &layout))
+        return node_fail (error, NODE_EXIT_CONFIG, PLACEMENT_GROUPS_NEED ": change the configuration");
+    for (uint32_t shard = 1; shard <= core->config.shards; shard++) {
+        struct route_replica replicas[ROUTE_REPLICAS_MAX];
+        for (uint32_t i = 0; i < layout.homes[shard].count; i++)
+            replicas[i] = (struct route_replica){
+                .replica = first_placement_replica (core, shard, i), .node = layout.homes[shard].nodes[i]};
+        enum status status = route_map_set_shard (&core->map, shard, replicas, layout.homes[shard].count);
+        maitre_assert (status == STATUS_OK);
+    }
+    return true;
 }
 
 bool first_placement_build (struct core *core, struct node_error *error)
@@ -43,6 +74,8 @@ bool first_placement_build (struct core *core, struct node_error *error)
         maitre_assert (status == STATUS_OK);
     }
     ring_close (&ring);
+    if (core->config.groups && !place_on_groups (core, error))
+        return false;
     if (core->config.joined) /* the record alone says who holds what */
         for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
             enum status status = route_map_set_shard (&core->map, shard, NULL, 0);

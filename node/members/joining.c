@@ -56,7 +56,9 @@ struct first_placement joining_first_placement (struct membership *membership)
     return (struct first_placement){.members = describe_founders (membership, count),
         .members_count = count,
         .replication = core->config.replication,
-        .nodes = bytes_of (nodes, len)};
+        .nodes = bytes_of (nodes, len),
+        .has_groups = core->config.groups,
+        .groups = core->config.groups};
 }
 
 static void send_on (struct membership *membership, struct call *call, const void *request, uint32_t hops)

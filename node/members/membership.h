@@ -327,6 +327,8 @@ bool survives_zone (const struct membership *membership, const struct health_han
 bool survives_has_zones (const struct membership *membership);
 /* Whether, with all nodes up, any one zone may fail now but not under the rows of `after`. */
 bool survives_zone_ends (const struct membership *membership, const struct placement *after);
+/* Now, or under the rows of `after` if that is not NULL. False: there is only one node. */
+bool survives_pairs (const struct membership *membership, const struct placement *after, struct stopping_pairs *result);
 
 /* key_restart.c */
 /* False if a new key for this node would have to wait for a node that is down. */

@@ -40,14 +40,17 @@ static void submit (
         .replication = request->has_replication ? request->replication : resize_factor (membership),
         .moves = placement_resize_left (&after, core->config.shards),
         .epoch = membership->placement.record.epoch};
-    bool begins = after.epoch != reply.epoch && placement_resize_foresee (&after, core->config.shards);
+    bool begins = after.epoch != reply.epoch && placement_resize_foresee (&after, core->config.shards, &core->arena);
     /* A refusal that the system shard has stored would outlast the return of the nodes. */
     if (verdict == PLACEMENT_NODES_DOWN || (verdict != PLACEMENT_FINE && request->dry_run)) {
         joining_refuse (membership, call, verdict);
-    } else if (begins && reply.replication == PLACEMENT_FACTOR_HIGH && !moves_have_room (membership, &after, text)) {
+    } else if (begins && (reply.replication == PLACEMENT_FACTOR_HIGH || request->has_groups) &&
+               !moves_have_room (membership, &after, text)) {
         call_refuse (membership->calls, call, STATUS_FAILED_PRECONDITION, "NO_ROOM", text, 0);
     } else if (request->dry_run) {
         reply.has_ends_zone_protection = reply.ends_zone_protection = begins && survives_zone_ends (membership, &after);
+        reply.has_stopping_pairs =
+            request->has_groups && survives_pairs (membership, begins ? &after : NULL, &reply.stopping_pairs);
         call_answer_value (membership->calls, call, &reply);
     } else {
         size_t len;
@@ -66,7 +69,9 @@ void resize_start (struct membership *membership, struct call *call, struct byte
     arena_reset (&core->arena);
     if ((call->principal.roles & ROLE_ADMIN) == 0)
         call_refuse (membership->calls, call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
-            "only an administrator changes the replication factor; ask one, or use an administrator's API key", 0);
+            "only an administrator changes the replication factor or the groups; ask one, or use an administrator's "
+            "API key",
+            0);
     else if (codec_decode (&set_replication_request_type, body, CODEC_LENIENT, &core->arena, &request, &error) !=
              STATUS_OK)
         call_refuse (membership->calls, call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", error.message, 0);
@@ -82,14 +87,15 @@ void resize_tick (struct membership *membership)
         membership->placement.telling || core->now_ms < membership->resize_checked_ms + CHECK_MS)
         return;
     membership->resize_checked_ms = core->now_ms;
-    if (!record->has_rows && roster_count (core) < PLACEMENT_FACTOR_HIGH)
+    if (!record->has_rows &&
+        (core->config.groups ? core->rules < RULES_6 : roster_count (core) < PLACEMENT_FACTOR_HIGH))
         return;
     struct set_replication_request request = {0};
     struct placement after;
     arena_reset (&core->arena);
     if (rehearse (membership, &request, &after) != PLACEMENT_FINE || after.epoch == record->epoch)
         return;
-    event_log (EVENT_LOG_INFO, "shards gain or lose replicas",
+    event_log (EVENT_LOG_INFO, after.running.regroups ? "shards are regrouped" : "shards gain or lose replicas",
         event_log_u64 ("replication", resize_factor (membership)),
         event_log_u64 ("replicas", placement_resize_left (&after, core->config.shards)));
     (void) replacement_tell (membership, METHOD_NUMBER_CLUSTER_SET_REPLICATION, &request);
@@ -102,6 +108,8 @@ void resize_fill_status (const struct membership *membership, struct status_repl
     uint32_t left = placement_resize_left (record, core->config.shards);
     reply->has_replication = true;
     reply->replication = resize_factor (membership);
+    reply->has_groups = reply->groups = record->has_rows ? record->has_groups : core->config.groups;
+    reply->has_stopping_pairs = core->rules >= RULES_6 && survives_pairs (membership, NULL, &reply->stopping_pairs);
     if (left == 0)
         return;
     struct moves_view view;
@@ -116,7 +124,8 @@ void resize_fill_status (const struct membership *membership, struct status_repl
         snprintf (view.waits, sizeof view.waits, "start or remove node %u, which is down", (unsigned) down[0]);
     char *text = arena_alloc (&core->arena, STATUS_BYTES);
     maitre_assert (text != NULL);
-    snprintf (text, STATUS_BYTES, "%u %s left to add or drop%s%s", left, left == 1 ? "replica" : "replicas",
+    snprintf (text, STATUS_BYTES, "%u %s left to %s%s%s", left, left == 1 ? "replica" : "replicas",
+        record->has_groups || record->scatters || record->running.regroups ? "move" : "add or drop",
         view.waits[0] != '\0' ? "; " : "", view.waits);
     reply->has_resizing = true;
     reply->resizing = bytes_text (text);

@@ -22,6 +22,8 @@ static struct bytes write_shape (const struct node_config *config, char out[SHAP
             out + len, SHAPE_BYTES_MAX - (size_t) len, "node %u zone %s\n", i + 1, zone[0] == '\0' ? "-" : zone);
         maitre_assert (len < SHAPE_BYTES_MAX);
     }
+    if (config->groups)
+        len += snprintf (out + len, SHAPE_BYTES_MAX - (size_t) len, "groups 1\n");
     return bytes_of (out, (size_t) len);
 }
 
@@ -49,7 +51,11 @@ static bool refuse (const struct node_config *config, struct bytes pinned, struc
 {
     size_t at = first_difference (pinned, now);
     struct bytes was = line_at (pinned, at), is = line_at (now, at);
-    bool own_file = at > 0 && is.len > 0 && (is.data[0] == 's' || is.data[0] == 'r');
+    if (was.len == 0 || is.len == 0) { /* only the line on groups may be missing */
+        was = was.len > 0 ? was : BYTES_LITERAL ("groups 0");
+        is = is.len > 0 ? is : BYTES_LITERAL ("groups 0");
+    }
+    bool own_file = at > 0 && (is.data[0] == 's' || is.data[0] == 'r' || is.data[0] == 'g');
     return node_fail (error, NODE_EXIT_FOLDER,
         "%s was made with \"%.*s\", but %s says \"%.*s\": that decides where data is and is fixed; put it back",
         config->data, (int) was.len, (const char *) was.data, own_file ? "the node's configuration" : "nodes.conf",

@@ -153,6 +153,47 @@ void survives_write (
             members == 1 ? "once" : "too few times");
 }
 
+/* ---- double failures */
+
+static bool stops_without (const struct votes *votes, uint32_t failed)
+{
+    return votes->needs_all || votes->count - failed <= votes->count / 2;
+}
+
+static struct votes votes_after (const struct placement *after, uint32_t shard_count, uint32_t shard)
+{
+    struct placement_row row;
+    placement_row_get (after, shard_count, shard, &row);
+    struct votes votes = {.count = placement_row_voters (after, shard_count, &row)};
+    for (uint32_t i = 0; i < votes.count; i++)
+        votes.nodes[i] = row.wanted[i].node;
+    return votes;
+}
+
+bool survives_pairs (const struct membership *membership, const struct placement *after, struct stopping_pairs *result)
+{
+    const struct node_config *config = &membership->core->config;
+    uint8_t together[CLUSTER_NODES_MAX + 1][CLUSTER_NODES_MAX / 8 + 1] = {{0}};
+    bool alone[CLUSTER_NODES_MAX + 1] = {false};
+    for (uint32_t shard = 0; shard <= config->shards; shard++) {
+        const struct votes votes =
+            after != NULL ? votes_after (after, config->shards, shard) : votes_of (membership, shard);
+        for (const uint32_t *a = votes.nodes; a < votes.nodes + votes.count; a++) {
+            alone[*a] = alone[*a] || stops_without (&votes, 1);
+            for (const uint32_t *b = votes.nodes; b < votes.nodes + votes.count; b++)
+                together[*a][*b / 8] |= (uint8_t) ((a != b && stops_without (&votes, 2)) << *b % 8);
+        }
+    }
+    *result = (struct stopping_pairs){0};
+    for (uint32_t a = 1; a <= config->nodes.node_count; a++)
+        for (uint32_t b = 1; b < a; b++)
+            if (!config->nodes.nodes[a - 1].left && !config->nodes.nodes[b - 1].left) {
+                result->pairs++;
+                result->stopping += alone[a] || alone[b] || (together[a][b / 8] >> b % 8 & 1) != 0;
+            }
+    return result->pairs > 0;
+}
+
 /* ---- zones */
 
 bool survives_has_zones (const struct membership *membership)

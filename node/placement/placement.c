@@ -1,7 +1,7 @@
 #include <string.h>
 
 #include "node/placement/placement_internal.h"
-#include "node/placement/placement_rows.h"
+#include "node/placement/placement_groups.h"
 
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/planted.h"
@@ -39,6 +39,9 @@ bool placement_valid (const struct placement *record, uint32_t shard_count)
             return false;
     }
     if ((record->has_origin && record->origin >= record->next_replica) || !placement_rows_valid (record, shard_count))
+        return false;
+    if (record->has_groups && (!record->has_rows || record->groups.len != record->members_count ||
+                                  !placement_groups_fit (shard_count, placement_replication (record, shard_count))))
         return false;
     if (!record->has_running)
         return true;

@@ -125,9 +125,13 @@ enum placement_verdict placement_take_rows (struct placement *record, bool has_f
     bool fits = true;
     for (uint32_t shard = 0; shard < shards && fits; shard++)
         fits = take_row (record, first, shard_count, shard, (uint32_t) (first->nodes.len / shards));
-    return !fits                                         ? PLACEMENT_NO_IDS
-           : !placement_rows_valid (record, shard_count) ? PLACEMENT_BAD_FIRST
-                                                         : PLACEMENT_FINE;
+    if (!fits)
+        return PLACEMENT_NO_IDS;
+    if (!placement_rows_valid (record, shard_count) ||
+        (first->groups && !placement_groups_fit (shard_count, (uint32_t) first->replication)))
+        return PLACEMENT_BAD_FIRST;
+    record->has_groups = first->groups;
+    return placement_groups_arrange (record, shard_count, arena) ? PLACEMENT_FINE : PLACEMENT_NO_MEMORY;
 }
 
 /* ---- a change begins */
@@ -247,8 +251,11 @@ enum placement_verdict placement_join (struct placement *record, const struct jo
         return PLACEMENT_NO_MEMORY;
     row->first_replica = changed.next_replica;
     struct placement_spread spread = {.record = &changed, .shard_count = shard_count, .first = row->first_replica};
-    if (!(lost != 0 ? take_place (&spread, (uint32_t) lost, (uint32_t) node)
-                    : placement_spread_in (&spread, (uint32_t) node)))
+    if (lost != 0 && !take_place (&spread, (uint32_t) lost, (uint32_t) node))
+        return PLACEMENT_NO_IDS;
+    if (!placement_spread_follow_groups (&spread, arena))
+        return PLACEMENT_NO_MEMORY;
+    if (lost == 0 && !placement_spread_in (&spread, (uint32_t) node))
         return PLACEMENT_NO_IDS;
     if (!placement_run (&changed, row->node, row->first_replica, shard_count, time_ms, arena))
         return PLACEMENT_NO_MEMORY;
@@ -344,6 +351,8 @@ enum placement_verdict placement_remove (struct placement *record, const struct 
         .first = row->first_replica,
         .down = request->down,
         .down_count = request->down_count};
+    if (!placement_spread_follow_groups (&spread, arena))
+        return PLACEMENT_NO_MEMORY;
     if (!(never_came ? take_back (&changed, shard_count, before)
                      : placement_spread_out (&spread, (uint32_t) request->node)))
         return PLACEMENT_NO_IDS;
@@ -402,6 +411,8 @@ enum placement_verdict placement_keep (struct placement *record, const struct ke
     row->first_replica = changed.next_replica;
     changed.members[request->node - 1].state = STANDING_JOINING;
     struct placement_spread spread = {.record = &changed, .shard_count = shard_count, .first = row->first_replica};
+    if (!placement_spread_follow_groups (&spread, arena))
+        return PLACEMENT_NO_MEMORY;
     if (!placement_spread_back (&spread, (uint32_t) request->node))
         return PLACEMENT_NO_IDS;
     if (!placement_run (&changed, row->node, row->first_replica, shard_count, time_ms, arena))

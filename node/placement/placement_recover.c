@@ -61,11 +61,12 @@ static enum placement_verdict note_survivors (struct placement *record, const st
 
 /* Sets the phase of each shard that has to move. */
 static enum placement_verdict change_rows (
-    struct placement *record, uint32_t shard_count, const uint64_t *survivors, uint8_t *phases)
+    struct placement *record, uint32_t shard_count, const uint64_t *survivors, uint8_t *phases, struct arena *arena)
 {
-    const struct placement_spread spread = {
-        .record = record, .shard_count = shard_count, .first = record->next_replica};
+    struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
     uint32_t load[PLACEMENT_MEMBERS_COUNT_MAX + 1];
+    if (!placement_spread_follow_groups (&spread, arena))
+        return PLACEMENT_NO_MEMORY;
     placement_spread_load (&spread, load);
     for (uint32_t shard = 0; shard <= shard_count; shard++) {
         struct placement_row before;
@@ -120,7 +121,7 @@ enum placement_verdict placement_recover (struct placement *record, const struct
     if (verdict == PLACEMENT_FINE)
         verdict = note_survivors (&changed, request, shard_count, survivors, arena);
     if (verdict == PLACEMENT_FINE)
-        verdict = change_rows (&changed, shard_count, survivors, phases);
+        verdict = change_rows (&changed, shard_count, survivors, phases, arena);
     if (verdict != PLACEMENT_FINE)
         return verdict;
     changed.has_running = true;

@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "node/placement/placement_internal.h"
+#include "node/placement/placement_groups.h"
 #include "schemas/runtime/assert.h"
 
 static const struct placement_objection objections[] = {
@@ -49,6 +50,8 @@ static const struct placement_objection objections[] = {
         "down"},
     [PLACEMENT_TOO_MANY_SHARDS] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
         "a cluster of more than 3332 shards cannot change its replication factor; restore a backup into a new cluster"},
+    [PLACEMENT_NO_GROUPS] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+        PLACEMENT_GROUPS_NEED "; restore a backup into such a cluster"},
     [PLACEMENT_OUTDATED] = {STATUS_UNAVAILABLE, "PLACEMENT_CHANGED",
         "replicas were moved or recovered meanwhile; repeat the command"},
     [PLACEMENT_NO_IDS] = {STATUS_RESOURCE_EXHAUSTED, "NO_MORE_IDS",
@@ -74,6 +77,8 @@ void placement_explain (
     else if (placement_recovers (record))
         snprintf (message, size,
             "shards are being recovered; %s, or name a further lost node with maitre cluster recover", wait);
+    else if (record->running.regroups)
+        snprintf (message, size, "shards are being regrouped; %s", wait);
     else if (placement_resizes (record))
         snprintf (message, size, "the number of replicas is changing; %s", wait);
     else if (placement_leaves (record, node))

@@ -3,6 +3,8 @@
 #include "node/placement/placement_internal.h"
 #include "node/placement/placement_spread.h"
 
+#define STEPS_MAX 16 /* that are foreseen */
+
 struct widths {
     uint32_t members, system, others;
 };
@@ -56,12 +58,19 @@ static uint32_t count_unplanned (const struct placement *record, uint32_t shard_
     return count;
 }
 
+static uint32_t count_regrouped (const struct placement *record, uint32_t shard_count)
+{
+    return record->has_groups ? placement_layout_distance (record, shard_count) : record->scatters ? shard_count : 0;
+}
+
 uint32_t placement_resize_left (const struct placement *record, uint32_t shard_count)
 {
     uint32_t moves = 0, done = 0;
     if (placement_resizes (record))
         placement_count (record, &moves, &done);
-    return record->has_rows ? moves - done + count_unplanned (record, shard_count, true) : 0;
+    return record->has_rows
+               ? moves - done + count_unplanned (record, shard_count, true) + count_regrouped (record, shard_count)
+               : 0;
 }
 
 static enum placement_verdict may_set (
@@ -80,6 +89,69 @@ static enum placement_verdict may_set (
     return request->down_count > 0 ? PLACEMENT_NODES_DOWN : PLACEMENT_FINE;
 }
 
+static enum placement_verdict may_regroup (
+    const struct placement *record, const struct set_replication_request *request, uint32_t shard_count)
+{
+    if (!placement_groups_fit (shard_count, placement_replication (record, shard_count)))
+        return PLACEMENT_NO_GROUPS;
+    if (record->has_running && (!placement_resizes (record) || placement_recovers (record)))
+        return PLACEMENT_RUNNING;
+    return request->down_count > 0 ? PLACEMENT_NODES_DOWN : PLACEMENT_FINE;
+}
+
+/* A single group has nothing to scatter. */
+static void set_groups (struct placement *record, bool has_groups)
+{
+    uint32_t last = 0;
+    bool several = false;
+    for (uint32_t node = 1; node <= record->members_count; node++) {
+        const uint32_t group = placement_group_of (record, node);
+        several = several || (group != 0 && last != 0 && group != last);
+        last = group != 0 ? group : last;
+    }
+    record->has_scatters = record->scatters = several;
+    record->has_groups = has_groups;
+    record->groups = (struct bytes){0};
+}
+
+/* Gives the rows their next step. Widths come first. *regroups: it is a step of the other kind. */
+static bool spread_step (const struct placement_spread *spread, bool sets_factor, bool *regroups)
+{
+    struct placement *record = spread->record;
+    const uint32_t shard_count = spread->shard_count;
+    *regroups = !sets_factor && spread->down_count == 0 && count_unplanned (record, shard_count, true) == 0 &&
+                count_regrouped (record, shard_count) > 0;
+    if (!*regroups)
+        return placement_spread_resize (spread, widths_of (record, shard_count).system);
+    record->has_scatters = record->scatters = false;
+    return placement_spread_regroup (spread);
+}
+
+static enum placement_verdict begin_step (
+    const struct placement_spread *spread, bool sets_factor, uint64_t time_ms, struct arena *arena)
+{
+    struct placement *record = spread->record;
+    bool regroups;
+    if (spread->first > UINT64_MAX - PLACEMENT_SPREAD_IDS (spread->shard_count) ||
+        !spread_step (spread, sets_factor, &regroups))
+        return PLACEMENT_NO_IDS;
+    if (!placement_run (record, PLACEMENT_NO_NODE, spread->first, spread->shard_count, time_ms, arena))
+        return PLACEMENT_NO_MEMORY;
+    record->running.has_regroups = record->running.regroups = regroups;
+    placement_finish (record); /* if only a setting has changed */
+    return PLACEMENT_FINE;
+}
+
+/* `changed` is the record with its rows. Groups that only the configuration has so far are stored by a step too. */
+static bool is_step_due (
+    const struct placement *record, const struct placement *changed, uint32_t shard_count, bool all_up)
+{
+    if (record->has_running || record->paused)
+        return false;
+    return count_unplanned (changed, shard_count, all_up) > 0 ||
+           (all_up && (changed->has_groups != record->has_groups || count_regrouped (changed, shard_count) > 0));
+}
+
 enum placement_verdict placement_resize (struct placement *record, const struct set_replication_request *request,
     uint32_t shard_count, uint64_t time_ms, struct arena *arena)
 {
@@ -90,36 +162,43 @@ enum placement_verdict placement_resize (struct placement *record, const struct 
         return verdict;
     if (widths_of (&changed, shard_count).members == 0)
         return PLACEMENT_BAD_FIRST;
-    bool sets = request->has_replication && request->replication != placement_replication (&changed, shard_count);
-    if (!sets && (record->has_running || record->paused ||
-                     count_unplanned (&changed, shard_count, request->down_count == 0) == 0))
+    const bool sets_factor =
+        request->has_replication && request->replication != placement_replication (&changed, shard_count);
+    const bool sets_groups = request->has_groups && request->groups != changed.has_groups;
+    if (!sets_factor && !sets_groups && !is_step_due (record, &changed, shard_count, request->down_count == 0))
         return PLACEMENT_FINE;
-    verdict = sets ? may_set (&changed, request, shard_count) : PLACEMENT_FINE;
+    if (sets_factor)
+        verdict = may_set (&changed, request, shard_count);
+    if (sets_groups && verdict == PLACEMENT_FINE)
+        verdict = may_regroup (&changed, request, shard_count);
     if (verdict != PLACEMENT_FINE)
         return verdict;
     if (!placement_rows_widen (&changed, shard_count, PLACEMENT_FACTOR_HIGH, arena))
         return PLACEMENT_NO_MEMORY;
-    if (sets)
+    if (sets_factor)
         changed.replication = request->replication;
+    if (sets_groups)
+        set_groups (&changed, request->groups);
     struct placement_spread spread = {.record = &changed,
         .shard_count = shard_count,
         .first = changed.next_replica,
         .down = request->down,
         .down_count = request->down_count};
-    if (spread.first > UINT64_MAX - PLACEMENT_SPREAD_IDS (shard_count) ||
-        !placement_spread_resize (&spread, widths_of (&changed, shard_count).system))
-        return PLACEMENT_NO_IDS;
-    if (!placement_run (&changed, PLACEMENT_NO_NODE, spread.first, shard_count, time_ms, arena))
+    if (!placement_spread_follow_groups (&spread, arena))
         return PLACEMENT_NO_MEMORY;
-    placement_finish (&changed); /* if only the factor has changed */
+    if (record->has_running && (!sets_factor || record->running.regroups))
+        changed.epoch++;
+    else
+        verdict = begin_step (&spread, sets_factor, time_ms, arena);
+    if (verdict != PLACEMENT_FINE)
+        return verdict;
     *record = changed;
     placement_check (record, shard_count);
     return PLACEMENT_FINE;
 }
 
-bool placement_resize_foresee (struct placement *record, uint32_t shard_count)
+static bool forget_leaving (struct placement *record, uint32_t shard_count)
 {
-    struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
     bool fits = true;
     for (uint32_t shard = 0; shard <= shard_count && fits; shard++) {
         struct placement_row row;
@@ -127,5 +206,16 @@ bool placement_resize_foresee (struct placement *record, uint32_t shard_count)
         row.leaves = (struct placement_slot){0};
         fits = placement_row_put (record, shard_count, shard, &row);
     }
-    return fits && placement_spread_resize (&spread, widths_of (record, shard_count).system);
+    return fits;
+}
+
+bool placement_resize_foresee (struct placement *record, uint32_t shard_count, struct arena *arena)
+{
+    struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
+    bool fits = placement_spread_follow_groups (&spread, arena), regroups;
+    for (uint32_t step = 0; fits && step < STEPS_MAX &&
+                            count_unplanned (record, shard_count, true) + count_regrouped (record, shard_count) > 0;
+         step++)
+        fits = forget_leaving (record, shard_count) && spread_step (&spread, false, &regroups);
+    return fits;
 }

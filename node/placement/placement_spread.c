@@ -51,6 +51,28 @@ static void count (struct work *work, const struct placement_spread *spread)
         work->leads[row.wanted[0].node]++;
         work->replicas += row.count;
     }
+    if (spread->layout != NULL)
+        placement_layout_plan (spread->record, spread->shard_count, spread->layout);
+}
+
+/* ---- groups */
+
+bool placement_spread_follow_groups (struct placement_spread *spread, struct arena *arena)
+{
+    if (!spread->record->has_groups)
+        return true;
+    spread->layout = arena_alloc (arena, sizeof *spread->layout);
+    return spread->layout != NULL && placement_groups_arrange (spread->record, spread->shard_count, arena);
+}
+
+static bool is_grouped (const struct work *work, uint32_t shard)
+{
+    return work->spread->layout != NULL && shard != 0;
+}
+
+static bool is_home (const struct work *work, uint32_t shard, uint32_t node)
+{
+    return is_grouped (work, shard) && placement_layout_has (work->spread->layout, shard, node);
 }
 
 /* ---- zones: a node without one stands alone */
@@ -113,14 +135,16 @@ static void choose_leader (struct work *work, struct placement_row *row, uint32_
     work->leads[first.node]++;
 }
 
-/* Who stands in for a slot, or fills an empty one: zones first, then one that is up, then the emptiest. 0: nobody. */
-static uint32_t find_taker (const struct work *work, const struct placement_row *row, uint32_t slot)
+/* Who stands in for a slot, or fills an empty one: zones first, then one that is up, then one of the shard's group, then the
+ * emptiest. 0: nobody. */
+static uint32_t find_taker (const struct work *work, uint32_t shard, const struct placement_row *row, uint32_t slot)
 {
     uint32_t best = 0, best_zones = 0;
     for (uint32_t node = 1; node <= work->spread->record->members_count; node++) {
         if (!takes (work, node) || placement_row_find (row, node) != NULL)
             continue;
-        uint32_t zones = 2 * zones_with (work, row, slot, node) + !is_down (work, node);
+        uint32_t zones =
+            4 * zones_with (work, row, slot, node) + 2U * !is_down (work, node) + is_home (work, shard, node);
         if (best != 0 && (zones < best_zones || (zones == best_zones && work->load[node] >= work->load[best])))
             continue;
         best = node;
@@ -142,6 +166,17 @@ static uint32_t find_giver (const struct work *work, const struct placement_row 
             work->load[holder] > work->load[row->wanted[best].node])
             best = i;
     }
+    return best;
+}
+
+/* Which slot outside the shard's home the node is to take, so that the row spans the most zones. */
+static uint32_t find_stray (const struct work *work, uint32_t shard, const struct placement_row *row, uint32_t node)
+{
+    uint32_t best = row->count;
+    for (uint32_t i = 0; i < row->count && is_home (work, shard, node); i++)
+        if (!is_home (work, shard, row->wanted[i].node) &&
+            (best == row->count || zones_with (work, row, i, node) > zones_with (work, row, best, node)))
+            best = i;
     return best;
 }
 
@@ -185,15 +220,15 @@ static bool take_share (struct work *work, uint32_t shard, uint32_t node)
     uint32_t led_by = row.wanted[0].node, made = 0;
     /* Only a row that is to have all nodes gets wider here. A resize completes the others. */
     while (row.count + (row.leaves.node != 0) < work->nodes && work->nodes == width (work)) {
-        uint32_t taker = find_taker (work, &row, row.count);
+        uint32_t taker = find_taker (work, shard, &row, row.count);
         maitre_assert (taker != 0);
         work->replicas++;
         give (work, &row, row.count, make (work, shard, taker, made++));
     }
     uint32_t giver = row.count;
     if (made == 0 && row.leaves.node == 0 && placement_row_find (&row, node) == NULL)
-        giver = find_giver (work, &row, node);
-    if (giver < row.count)
+        giver = is_grouped (work, shard) ? find_stray (work, shard, &row, node) : find_giver (work, &row, node);
+    if (giver < row.count && zones_with (work, &row, giver, node) >= zones_of (work, &row))
         give (work, &row, giver, make (work, shard, node, made++));
     if (made == 0)
         return true;
@@ -254,7 +289,7 @@ static bool give_away (struct work *work, uint32_t shard, uint32_t node)
     uint32_t led_by = row.wanted[0].node;
     /* One that it is just taking over from somebody goes back there. */
     struct placement_slot back = row.leaves;
-    uint32_t taker = back.node != 0 ? back.node : find_taker (work, &row, slot);
+    uint32_t taker = back.node != 0 ? back.node : find_taker (work, shard, &row, slot);
     if (back.node == 0 && row.count > placement_replication (spread->record, spread->shard_count) &&
         is_down (work, taker))
         taker = 0; /* a replica beyond the replication factor is not worth waiting for */
@@ -314,7 +349,8 @@ bool placement_spread_back (const struct placement_spread *spread, uint32_t node
 
 /* ---- more or fewer replicas */
 
-/* The slot that the row misses least: of its fullest zone, then one that is down, then an empty one, then the fullest node's. */
+/* The slot that the row misses least: of its fullest zone, then one that is down, then one outside the shard's
+ * group, then an empty one, then the fullest node's. */
 static uint32_t find_spare (const struct work *work, const struct placement_row *row, uint32_t shard)
 {
     const struct placement *record = work->spread->record;
@@ -324,7 +360,7 @@ static uint32_t find_spare (const struct work *work, const struct placement_row 
         for (uint32_t j = 0; j < row->count; j++)
             neighbours += share_zone (work, node, row->wanted[j].node);
         bool empty = placement_moves (record, shard) && row->wanted[i].replica >= placement_first_unfilled (record);
-        uint32_t rank = 4 * neighbours + 2U * is_down (work, node) + empty;
+        uint32_t rank = 8 * neighbours + 4U * is_down (work, node) + 2U * !is_home (work, shard, node) + empty;
         if (rank > best_rank || (rank == best_rank && work->load[node] >= work->load[row->wanted[best].node])) {
             best = i;
             best_rank = rank;
@@ -348,7 +384,7 @@ static bool resize_row (struct work *work, uint32_t shard, uint32_t wanted)
     if (row.count > wanted)
         take_out (work, &row, find_spare (work, &row, shard));
     else if (row.count < wanted && spread->down_count == 0)
-        give (work, &row, row.count, make (work, shard, find_taker (work, &row, row.count), 0));
+        give (work, &row, row.count, make (work, shard, find_taker (work, shard, &row, row.count), 0));
     choose_leader (work, &row, led_by);
     return placement_row_put (spread->record, spread->shard_count, shard, &row);
 }
@@ -361,6 +397,65 @@ bool placement_spread_resize (const struct placement_spread *spread, uint32_t sy
     for (uint32_t shard = 0; shard <= spread->shard_count && fits; shard++)
         fits = resize_row (&work, shard, shard == 0 ? system_width : width (&work));
     return fits;
+}
+
+/* ---- into groups, and out of them */
+
+struct exchange {
+    uint32_t slot, node;
+    uint64_t rank;
+};
+
+static struct exchange find_way_home (const struct work *work, uint32_t shard, const struct placement_row *row)
+{
+    const struct placement_home *home = &work->spread->layout->homes[shard];
+    struct exchange best = {0};
+    for (const uint8_t *node = home->nodes; node < home->nodes + home->count; node++) {
+        const uint32_t slot =
+            placement_row_find (row, *node) == NULL ? find_stray (work, shard, row, *node) : row->count;
+        if (slot == row->count)
+            continue;
+        const uint64_t rank = (uint64_t) zones_with (work, row, slot, *node) << 32 | (UINT16_MAX - work->load[*node]);
+        if (rank > best.rank)
+            best = (struct exchange){slot, *node, rank};
+    }
+    return best;
+}
+
+/* From a full node to an empty one, without giving up a zone. The hash scatters the rows of a group over all other nodes. */
+static struct exchange find_way_out (const struct work *work, uint32_t shard, const struct placement_row *row)
+{
+    struct exchange best = {0};
+    for (uint32_t node = 1; node <= work->spread->record->members_count; node++)
+        for (uint32_t i = 0; i < row->count && takes (work, node) && placement_row_find (row, node) == NULL; i++) {
+            const uint64_t relief = UINT16_MAX + work->load[row->wanted[i].node] - work->load[node];
+            const uint64_t rank =
+                relief << 32 | (uint32_t) placement_layout_hash (shard, node << 8 | row->wanted[i].node);
+            if (rank > best.rank && zones_with (work, row, i, node) >= zones_of (work, row))
+                best = (struct exchange){i, node, rank};
+        }
+    return best;
+}
+
+bool placement_spread_regroup (const struct placement_spread *spread)
+{
+    struct work work;
+    count (&work, spread);
+    bool fits = true;
+    for (uint32_t shard = 1; shard <= spread->shard_count && fits; shard++) {
+        struct placement_row row;
+        placement_row_get (spread->record, spread->shard_count, shard, &row);
+        const struct exchange exchange =
+            is_grouped (&work, shard) ? find_way_home (&work, shard, &row) : find_way_out (&work, shard, &row);
+        const uint32_t led_by = row.wanted[0].node;
+        if (exchange.node == 0)
+            continue;
+        maitre_assert (row.leaves.node == 0);
+        give (&work, &row, exchange.slot, make (&work, shard, exchange.node, 0));
+        choose_leader (&work, &row, led_by);
+        fits = placement_row_put (spread->record, spread->shard_count, shard, &row);
+    }
+    return fits && spread_leaders (&work);
 }
 
 /* ---- recovery */
@@ -378,7 +473,7 @@ void placement_spread_refill (const struct placement_spread *spread, uint32_t lo
     struct work work = {.spread = spread};
     memcpy (work.load, load, sizeof work.load);
     for (uint64_t id = spread->first + shard; row->count < wanted; id += spread->shard_count + 1) {
-        uint32_t taker = find_taker (&work, row, row->count);
+        uint32_t taker = find_taker (&work, shard, row, row->count);
         if (taker == 0)
             return;
         give (&work, row, row->count, (struct placement_slot){.node = taker, .replica = id});

@@ -6,11 +6,12 @@
  * Invariants
  *   1. A row gives away one replica at most in one change, and never before the last one that left it is out.
  *   2. Zones first: as few replicas of a row as possible share a zone, so five stand in three zones as 2, 2 and 1.
+ *   3. With groups, a change makes only the moves that concern its node. Later steps make the rest (placement_resize.h).
  */
 #ifndef MAITRED_NODE_PLACEMENT_PLACEMENT_SPREAD_H
 #define MAITRED_NODE_PLACEMENT_PLACEMENT_SPREAD_H
 
-#include "node/placement/placement_rows.h"
+#include "node/placement/placement_layout.h"
 
 /* New replicas get ids from `first` on. *used: how many ids that were at most. The record's rows are changed in place: they
  * are a copy. False: an id is too far from the first one for the record. */
@@ -20,7 +21,11 @@ struct placement_spread {
     uint64_t first;
     const uint64_t *down; /* nodes that get a replica last, and lose one first */
     size_t down_count;
+    struct placement_layout *layout; /* NULL without groups */
 };
+
+/* Before a spread: adapts the record's groups, if it has any, and makes the spread follow them. False: no memory. */
+WARN_UNUSED bool placement_spread_follow_groups (struct placement_spread *spread, struct arena *arena);
 
 /* What the node is to hold, given its share. Where nodes were missing for whole rows, it gets a replica of each. */
 WARN_UNUSED bool placement_spread_in (const struct placement_spread *spread, uint32_t node);
@@ -32,6 +37,9 @@ WARN_UNUSED bool placement_spread_out (const struct placement_spread *spread, ui
 
 /* Each row gains or loses one replica on its way to its width. None gains one while a node is down. */
 WARN_UNUSED bool placement_spread_resize (const struct placement_spread *spread, uint32_t system_width);
+
+/* Each row exchanges one replica at most: towards its group, or without groups for one on any other node. */
+WARN_UNUSED bool placement_spread_regroup (const struct placement_spread *spread);
 
 /* For a recovery. `load` has the number of replicas by node. A refill widens the row up to `wanted` replicas, as far as
  * there are nodes, with up to PLACEMENT_REPLICAS_MAX new ids for each shard. */

@@ -166,6 +166,17 @@ static uint32_t draw (uint64_t *seed, uint32_t below)
     return (uint32_t) (*seed >> 33) % below;
 }
 
+static bool regroups; /* the story also asks for groups, and gives them up */
+
+static void maybe_regroup (uint64_t *seed)
+{
+    if (!regroups || draw (seed, 5) != 0)
+        return;
+    const struct set_replication_request request = {.has_groups = true, .groups = draw (seed, 4) != 0};
+    if (placement_resize (&record, &request, shards, now_ms, &arena) == PLACEMENT_FINE)
+        store ();
+}
+
 /* Returns the node whose disk it has declared lost, or 0. */
 static uint32_t any_command (uint64_t *seed)
 {
@@ -173,6 +184,7 @@ static uint32_t any_command (uint64_t *seed)
     uint32_t node = 1 + draw (seed, (uint32_t) record.members_count), kind = draw (seed, 7);
     record.has_invitations = false;
     record.invitations_count = 0;
+    maybe_regroup (seed);
     if (kind == 0)
         return replace (node) == STATUS_OK ? node : 0;
     if (kind == 1)
@@ -211,9 +223,10 @@ static void check_command (uint64_t *seed)
 static void test_placement_resize__no_order_of_commands_drops_a_replica_early_or_gets_stuck (void **state)
 {
     (void) state;
-    for (uint64_t story = 1; story <= 1000; story++) {
+    for (uint64_t story = 1; story <= 2000; story++) {
+        regroups = story > 1000;
         uint64_t seed = story;
-        set_up_with (5 + story % 3, 3, STORY_SHARDS);
+        set_up_with (5 + story % (regroups ? 7 : 3), 3, STORY_SHARDS);
         assert_int_equal (resize (0, 0), PLACEMENT_FINE);
         for (int step = 0; step < 40; step++) {
             check_command (&seed);
@@ -221,6 +234,8 @@ static void test_placement_resize__no_order_of_commands_drops_a_replica_early_or
                 advance (draw (&seed, STORY_SHARDS + 1));
         }
         settle (0);
+        if (regroups) /* five replicas take up to five steps more */
+            settle (0);
         assert_int_equal (placement_resize_left (&record, shards), 0);
         assert_widths (row_of (0).count, row_of (1).count);
         for (size_t i = 0; i < record.members_count; i++)

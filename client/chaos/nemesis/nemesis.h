@@ -106,6 +106,7 @@ struct nemesis_shard {
 
 struct nemesis_options {
     uint32_t nodes, seconds, clients, shards, replication, port, kills, pace;
+    bool groups;   /* the cluster is created with its shards on groups of nodes */
     bool pinned;   /* the load sends some calls to a fixed node */
     bool resizes;  /* nodes may be added and removed; `nodes` is then the highest number so far */
     bool scenario; /* the run comes from a scenario file */

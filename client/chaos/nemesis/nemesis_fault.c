@@ -70,6 +70,7 @@ bool nemesis_schedule_save (struct nemesis *run, const struct script *script)
         saved = (struct script){.nodes = options->nodes,
             .shards = options->shards,
             .replicas = options->replication,
+            .groups = options->groups,
             .network = options->network == NETWORK_NETNS ? SCRIPT_NETWORK_NAMESPACES : SCRIPT_NETWORK_PROXY,
             .clients = options->clients,
             .pace = options->pace,

@@ -23,7 +23,7 @@ static const char usage[] =
     "usage: chaos_nemesis families [--faults LIST] --bin DIR\n"
     "       chaos_nemesis run [--nodes 3] [--seconds 60] [--seed X] [--faults LIST] [--clients 16] [--workloads LIST]\n"
     "                         [--network netns|proxy] [--dir DIR] [--keep] [--json] [--shards 16] [--replication 3]\n"
-    "                         [--port BASE] [--bin DIR]\n"
+    "                         [--groups] [--port BASE] [--bin DIR]\n"
     "       chaos_nemesis failover [--kills 100] [--fault kill|pause|partition|oneway|slowdisk|transfer|follower]\n"
     "                         [--shards-hit one|all] ... [--json]\n"
     "       chaos_nemesis scenario ...      (maitre chaos runs this)\n"
@@ -98,6 +98,7 @@ static const struct option long_options[] = {
     {"shards", required_argument, NULL, 'S'},
     {"replication", required_argument, NULL, 'R'},
     {"port", required_argument, NULL, 'p'},
+    {"groups", no_argument, NULL, 'G'},
     {"keep", no_argument, NULL, 'K'},
     {"json", no_argument, NULL, 'j'},
     {NULL, 0, NULL, 0},
@@ -214,6 +215,8 @@ static int parse (int argc, char **argv, struct nemesis_options *options)
         int code = 0;
         if (option == 'K')
             options->keep = true;
+        else if (option == 'G')
+            options->groups = true;
         else if (option == 'j')
             options->json = true;
         else

@@ -97,7 +97,7 @@ bool nemesis_cluster_create (struct nemesis *run)
         !nemesis_path (token, run->cluster, "admin.token"))
         return false;
     const char *const argv[] = {options->program, "create-cluster", "--dir", run->cluster, "--nodes", nodes, "--port",
-        port, "--shards", shards, "--replication", replication, NULL};
+        port, "--shards", shards, "--replication", replication, options->groups ? "--groups" : NULL, NULL};
     struct child_setup setup = {.argv = argv, .space = -1, .out = log, .err = log};
     if (nemesis_program (&setup, 20000) != 0 || !nemesis_read_file (token, run->token, sizeof run->token)) {
         nemesis_say ("error: the cluster's files could not be made: see %s", log);

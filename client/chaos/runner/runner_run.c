@@ -32,6 +32,7 @@ static void configure (struct nemesis *run, const struct runner_options *options
         .clients = script->clients,
         .shards = script->shards,
         .replication = script->replicas,
+        .groups = script->groups,
         .pace = script->pace,
         .pinned = script->pinned,
         .scenario = true,

@@ -166,7 +166,7 @@ enum script_network { SCRIPT_NETWORK_DEFAULT, SCRIPT_NETWORK_PROXY, SCRIPT_NETWO
 
 struct script {
     uint32_t nodes, shards, replicas;
-    bool gateway, worker;
+    bool groups, gateway, worker;
     char worker_options[SCRIPT_SHELL_SIZE]; /* for /bin/sh */
     char node_options[SCRIPT_SHELL_SIZE];   /* separated by spaces */
     char build[SCRIPT_PATH_SIZE];           /* that the nodes start with; "": this build */

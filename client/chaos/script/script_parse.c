@@ -13,6 +13,10 @@ static bool parse_cluster (struct script_words *words, struct script *script)
     uint32_t replicas = 0;
     do {
         uint64_t count = 0;
+        if (script_take (words, "in groups")) {
+            script->groups = true;
+            continue;
+        }
         if (script_take (words, "a gateway") || script_take (words, "gateway")) {
             script->gateway = true;
             continue;
@@ -25,7 +29,8 @@ static bool parse_cluster (struct script_words *words, struct script *script)
             continue;
         }
         if (!script_at_digit (words))
-            return script_expected (words, "'N nodes', 'N shards', 'N replicas', 'a gateway' or 'a worker'");
+            return script_expected (
+                words, "'N nodes', 'N shards', 'N replicas', 'in groups', 'a gateway' or 'a worker'");
         if (!script_number (words, "a number", 1, 4096, &count))
             return false;
         if (script_take (words, "nodes") || script_take (words, "node"))
@@ -43,7 +48,8 @@ static bool parse_cluster (struct script_words *words, struct script *script)
         return script_mistake (words, "there can be at most 7 replicas, and no more than there are nodes");
     uint32_t usual = script->nodes < 3 ? script->nodes : 3;
     script->replicas = replicas != 0 ? replicas : usual;
-    return true;
+    return !script->groups || script->replicas == 3 || script->replicas == 5 ||
+           script_mistake (words, "groups need three or five replicas");
 }
 
 static bool parse_build (struct script_words *words, struct script *script)

@@ -243,9 +243,9 @@ void script_write_expectation (const struct script_expectation *expectation, cha
 static void write_settings (FILE *file, const struct script *script)
 {
     char time[SCRIPT_LINE_SIZE] = "";
-    fprintf (file, "cluster %u nodes, %u shards, %u replicas%s%s%s%s\n", script->nodes, script->shards,
-        script->replicas, script->gateway ? ", a gateway" : "", script->worker ? ", a worker" : "",
-        script->worker_options[0] != '\0' ? " " : "", script->worker_options);
+    fprintf (file, "cluster %u nodes, %u shards, %u replicas%s%s%s%s%s\n", script->nodes, script->shards,
+        script->replicas, script->groups ? ", in groups" : "", script->gateway ? ", a gateway" : "",
+        script->worker ? ", a worker" : "", script->worker_options[0] != '\0' ? " " : "", script->worker_options);
     if (script->build[0] != '\0')
         fprintf (file, "build \"%s\"\n", script->build);
     if (script->node_options[0] != '\0')

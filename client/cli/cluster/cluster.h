@@ -6,6 +6,7 @@
 
 int cli_cluster_keep_replica (struct cli *cli);
 int cli_cluster_reconcile (struct cli *cli);
+int cli_cluster_regroup (struct cli *cli);
 int cli_cluster_replication (struct cli *cli);
 int cli_cluster_rotate (struct cli *cli);
 int cli_cluster_support_bundle (struct cli *cli);

@@ -81,6 +81,24 @@ static void simplify_zones_and_gateways (json_t *status)
     }
 }
 
+const char *cluster_health_write_pairs (uint64_t stopping, uint64_t pairs, char text[CLUSTER_PAIRS_BYTES])
+{
+    snprintf (text, CLUSTER_PAIRS_BYTES, "%u %% stop a shard (%u of %u pairs of nodes)",
+        (unsigned) (pairs > 0 ? (100 * stopping + pairs / 2) / pairs : 0), (unsigned) stopping, (unsigned) pairs);
+    return text;
+}
+
+/* With three nodes or fewer, `survives` has said it all. */
+static void simplify_pairs (json_t *status)
+{
+    char text[CLUSTER_PAIRS_BYTES];
+    const json_t *pairs = json_object_get (status, "stopping_pairs");
+    if (number_of (pairs, "pairs") > 3)
+        json_object_set_new (status, "double failures",
+            json_string (cluster_health_write_pairs (number_of (pairs, "stopping"), number_of (pairs, "pairs"), text)));
+    json_object_del (status, "stopping_pairs");
+}
+
 void cluster_health_simplify (json_t *status)
 {
     const json_t *activity = json_object_get (status, "activity");
@@ -94,6 +112,7 @@ void cluster_health_simplify (json_t *status)
             json_object_set_new (row, "free", json_string (size));
     }
     simplify_zones_and_gateways (status);
+    simplify_pairs (status);
     if (activity != NULL) {
         json_object_set_new (status, "worker", worker_text (activity));
         json_object_set_new (status, "last backup", backup_text (activity));

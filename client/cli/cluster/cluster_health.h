@@ -12,4 +12,8 @@ void cluster_health_simplify (json_t *status);
 
 void cluster_health_print_problems (const json_t *status);
 
+/* The share of double failures that stop a shard, in words. Returns `text`. */
+#define CLUSTER_PAIRS_BYTES 80
+const char *cluster_health_write_pairs (uint64_t stopping, uint64_t pairs, char text[CLUSTER_PAIRS_BYTES]);
+
 #endif

@@ -14,7 +14,8 @@ struct column {
 };
 
 static const struct column node_columns[] = {{"node", "node"}, {"state", "state"}, {"client_endpoint", "address"},
-    {"zone", "zone"}, {"leads", "leads"}, {"replicas", "replicas"}, {"version", "version"}, {"free", "free"}, {0}};
+    {"zone", "zone"}, {"group", "group"}, {"leads", "leads"}, {"replicas", "replicas"}, {"version", "version"},
+    {"free", "free"}, {0}};
 static const struct column shard_columns[] = {{"shard", "shard"}, {"leader", "leader"}, {"replicas", "nodes"},
     {"term", "term"}, {"role", "role"}, {"last_index", "last"}, {"commit_index", "committed"},
     {"applied_index", "applied"}, {"suspect", "suspect"}, {"log_time_off", "log_time_off"}, {0}};

@@ -536,6 +536,8 @@ const struct verb verbs[] = {
         "maitre cluster rotate-secret", cli_cluster_rotate},
     {"cluster", "replication", 0, "", NULL, "change to three or five replicas of each shard (admins)",
         "maitre cluster replication 5 --dry-run", cli_cluster_replication},
+    {"cluster", "regroup", 0, "", NULL, "place each shard on one group of nodes, or --off (admins)",
+        "maitre cluster regroup --dry-run", cli_cluster_regroup},
     {"cluster", "pause-moves", METHOD_NUMBER_CLUSTER_PAUSE_MOVES, "", NULL,
         "pause replica moves between nodes, or --resume them (admins)", "maitre cluster pause-moves"},
     {"cluster", "reconcile", 0, "", NULL, "recompute and check stock, limits and indexes online (admins)",

@@ -95,6 +95,27 @@ static void write_beliefs (const struct page *page, const struct overview_node *
     fold_pieces (page, BELIEFS_COLUMN, node->doubts_count == 0 ? TOP_PLAIN : TOP_WARNING, &pieces);
 }
 
+static void write_groups (const struct page *page)
+{
+    struct text_pieces pieces;
+    FILE *out = NULL;
+    for (uint64_t group = 1; group <= UINT8_MAX; group++) {
+        uint64_t numbers[CLUSTER_OVERVIEW_NODES_COUNT_MAX];
+        size_t count = 0;
+        for (size_t i = 0; i < page->view->nodes_count; i++)
+            if (page->view->nodes[i].group == group)
+                numbers[count++] = page->view->nodes[i].node;
+        if (count == 0)
+            continue;
+        out = out != NULL ? out : text_begin (&pieces);
+        fputs (ftell (out) > 0 ? " [" : "Groups: [", out);
+        write_ranges (out, numbers, count);
+        fputc (']', out);
+    }
+    if (out != NULL)
+        fold_pieces (page, 0, TOP_PLAIN, &pieces);
+}
+
 static void write_nodes (const struct page *page)
 {
     fprintf (page->out, "\n%cNODE     UP   LEADS READ/s WRITE/s ERR/s    P50    P99  BELIEVES\n", TOP_HEADING);
@@ -121,6 +142,7 @@ static void write_nodes (const struct page *page)
             fputs ("      ?       ?     ?      ?      ?  ", page->out);
         write_beliefs (page, node);
     }
+    write_groups (page);
 }
 
 /* ---- shards */

@@ -117,6 +117,7 @@ node_check_existing() {
     refuse "this node is at $endpoint; see \"Changing a node's address\" in client/manual/operators/grow.md"
   [[ -z ${given[shards]:-} || ${given[shards]} = "$(node_setting shards)" ]] ||
     refuse "this cluster has $(node_setting shards) shards, which cannot be changed"
+  [[ -z ${given[groups]:-} || $(node_setting groups) = 1 ]] || refuse "this cluster exists; use maitre cluster regroup"
 }
 
 node_check() {
@@ -176,6 +177,7 @@ stage_fill() {
   for name in address zone shards; do
     [ -z "${given[$name]:-}" ] || options+=("--$name" "${given[$name]}")
   done
+  [ -z "${given[groups]:-}" ] || options+=(--groups)
   if [ -n "${given[join]:-}" ]; then
     step "Joining the cluster"
     [ -n "$(node_numbers "$STAGE_DIR")" ] || maitred join "${given[join]}" "${options[@]}" >/dev/null

@@ -22,6 +22,7 @@ A new node
                             its first address, port 7401)
   --zone NAME               its failure zone, such as a rack
   --shards N                the shards of a new cluster (default: 64)
+  --groups                  place its shards on groups of nodes as it grows
   --short-passwords         let the API accept short and common passwords
   --restore BACKUP          begin the new cluster with the data of a backup
   --restore-key FILE        the secret key of that backup, if it is encrypted
@@ -76,7 +77,7 @@ SHARED_SETTINGS=(name proxy cors "${WORKER_SETTINGS[@]}") # the same on every ma
 # These apply to one run.
 declare -A ACTION_KIND=([invite]=flag [join]=value [address]=value [zone]=value [shards]=value [restore]=value
   [restore-key]=value [replaces]=value [start-over]=flag [yes]=flag [admin]=value [new-keys]=flag [unset]=list
-  [revoke-keys]=value [short-passwords]=flag)
+  [revoke-keys]=value [short-passwords]=flag [groups]=flag)
 FILE_BYTES_MAX=400000 # systemd allows a service 1 MiB of credentials
 
 declare -A given=() settings=()
@@ -117,6 +118,7 @@ options_parse() {
   [[ -z ${given[restore-key]:-} || -n ${given[restore]:-} ]] || refuse "--restore-key belongs to --restore"
   [[ -z ${given[join]:-} || -z ${given[restore]:-}${given[shards]:-} ]] ||
     refuse "--restore and --shards are for the first machine; one that joins gets its data from the cluster"
+  [[ -z ${given[join]:-} || -z ${given[groups]:-} ]] || refuse "--groups is for the first machine"
   [[ -z ${given[restore]:-} || -z ${given[shards]:-} ]] || refuse "--restore takes the number of shards from the backup"
   [[ ${given[admin]:-admin} =~ ^[A-Za-z0-9._@+-]{3,64}$ ]] ||
     refuse "--admin needs a login of 3 to 64 letters, digits or ._@+-"

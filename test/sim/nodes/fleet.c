@@ -64,6 +64,8 @@ void fleet_draw (void)
     if (simulation.options.seed % 7 == 3)
         fleet.election_timeout_ms = (uint32_t) sim_between (
             ELECTION_TIMEOUT_MS_MIN, sim_chance (3) ? ELECTION_TIMEOUT_MS_DEFAULT : ELECTION_TIMEOUT_MS_MAX);
+    fleet.regroups = simulation.options.seed % 5 < 2 && fleet.replication >= 3 && !sim_has (SIM_UPGRADE);
+    fleet.groups = fleet.regroups && simulation.options.seed % 5 == 1;
     fleet.always_busy = simulation.options.seed / 2 % (sim_has (SIM_SMALL) ? 2 : 6) == 1;
     if (sim_has (SIM_SMALL))
         draw_small_limits ();
@@ -111,10 +113,10 @@ void fleet_write_config (const struct fleet_node *node)
     snprintf (host, sizeof host, fleet.named ? OS_HOST_NAME : OS_ADDRESS, node->machine);
     snprintf (text, sizeof text,
         "node = %u\ndata = " FLEET_DATA "\njoined = %d\nadvertise = %s\nfaults = %u\nstrong_passwords = %u\n"
-        "cluster\n    shards = %u\n    replication = %u\n    replace_after_s = %u\n    election_timeout_ms = %u\n"
+        "cluster\n    shards = %u\n    replication = %u\n    replace_after_s = %u\n    election_timeout_ms = %u\n%s"
         "metrics\n    endpoint = 127.0.0.1:7701\n",
         node->number, node->joined, host, node->number % 2, node->number % 2, fleet.shards_count - 1, fleet.replication,
-        fleet.replace_after_s, fleet.election_timeout_ms);
+        fleet.replace_after_s, fleet.election_timeout_ms, fleet.groups ? "    groups = 1\n" : "");
     disk_put (fleet_disk (node), FLEET_CONFIG "/node.conf", bytes_text (text));
 }
 
@@ -133,8 +135,8 @@ void fleet_found (void)
 {
     mallopt (M_MMAP_THRESHOLD, 1 << 20); /* a node never touches most of its large tables, so calloc must not either */
     mallopt (M_TRIM_THRESHOLD, 1 << 28);
-    sim_trace ("%u nodes, %u shards, replication %u, election timeout %u ms", fleet.nodes_count, fleet.shards_count,
-        fleet.replication, fleet.election_timeout_ms);
+    sim_trace ("%u nodes, %u shards, replication %u%s, election timeout %u ms", fleet.nodes_count, fleet.shards_count,
+        fleet.replication, fleet.groups ? " in groups" : "", fleet.election_timeout_ms);
     simulation.counts.nodes = fleet.nodes_count;
     simulation.counts.shards = fleet.shards_count;
     for (uint32_t machine = 0; machine < OS_MACHINES; machine++)

@@ -59,6 +59,8 @@ struct fleet {
     uint32_t nodes_count, shards_count; /* with the system shard */
     uint32_t busy_shards;               /* the workload uses the shards from 1 to this one */
     uint32_t replication;
+    bool groups;                                  /* it is founded with them */
+    bool regroups;                                /* the operator asks for them, and gives them up */
     struct fleet_node nodes[FLEET_NODES_MAX + 1]; /* [0] is a copy of another node */
     struct os_process *clients;
     bool curve, named, zoned;

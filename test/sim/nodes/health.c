@@ -4,6 +4,7 @@
 
 #include "test/sim/nodes/history.h"
 #include "node/engine/engine_internal.h"
+#include "node/placement/placement_groups.h"
 
 __attribute__ ((format (printf, 1, 2))) static const char *say (const char *format, ...)
 {
@@ -86,6 +87,24 @@ static const char *shard_obstacle (uint32_t shard, uint64_t lag)
                : NULL;
 }
 
+/* By the members that the shards have committed, not by their rows. */
+static const char *groups_obstacle (void)
+{
+    const struct placement *record = history_placement ();
+    if (record->paused)
+        return NULL;
+    if (record->scatters || (fleet.groups && !record->has_rows))
+        return "the record lacks a step into groups or out of them";
+    for (uint32_t shard = 1; shard < fleet.shards_count && record->has_groups; shard++) {
+        const struct raft_configuration *members = &history_of (shard)->members;
+        for (uint32_t i = 1; i < members->count; i++)
+            if (placement_group_of (record, members->members[i].node) !=
+                placement_group_of (record, members->members[0].node))
+                return say ("shard %u is in two groups", shard);
+    }
+    return NULL;
+}
+
 const char *health_obstacle (uint64_t lag)
 {
     const char *obstacle = NULL;
@@ -96,6 +115,8 @@ const char *health_obstacle (uint64_t lag)
             return say ("node %u %s", node->number, obstacle);
     if (history_placement ()->has_running)
         return "a change of members has not ended";
+    if ((obstacle = groups_obstacle ()) != NULL)
+        return obstacle;
     for (uint32_t shard = 0; shard < fleet.shards_count && obstacle == NULL; shard++)
         obstacle = shard_obstacle (shard, lag);
     return obstacle != NULL ? obstacle : damage_unnoticed ();

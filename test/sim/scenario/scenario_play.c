@@ -211,6 +211,7 @@ static void start (struct scenario *self)
     fleet.busy_shards = self->script.shards;
     fleet.shards_count = self->script.shards + 1;
     fleet.replication = self->script.replicas;
+    fleet.groups = self->script.groups;
     fleet_found ();
     operator_start ();
     scenario_clients_start (self);

@@ -96,6 +96,11 @@ static bool resize (struct sim_client *client)
 {
     struct set_replication_request request = {
         .has_replication = true, .replication = sim_chance (2) ? 3 : 5, .has_dry_run = sim_chance (4), .dry_run = true};
+    if (fleet.regroups) {
+        request.has_groups = sim_chance (2);
+        request.groups = request.has_groups && !sim_chance (3);
+        request.has_replication = !request.has_groups || sim_chance (4);
+    }
     return sim_client_insist (client, METHOD_NUMBER_CLUSTER_SET_REPLICATION, &request) != NULL;
 }
 

@@ -60,7 +60,8 @@ export function Ring({ overview, selected, onSelect }: Props) {
   const count = shards.length;
   const orbit = nodes.length > 8 ? 132 : 90;
   const size = Math.min(24, (2.7 * orbit) / nodes.length);
-  const places = new Map(nodes.map(({ node }, index) => [node, point(index / nodes.length, orbit)]));
+  const ordered = nodes.toSorted((a, b) => (a.group ?? 0) - (b.group ?? 0));
+  const places = new Map(ordered.map(({ node }, index) => [node, point(index / nodes.length, orbit)]));
   const at = (node = 0): Point => places.get(node) ?? [0, 0];
   const answering = new Set(nodes.filter(({ answers }) => answers).map(({ node }) => node));
   const step = Math.ceil(count / LABELS_MAX);
@@ -79,6 +80,19 @@ export function Ring({ overview, selected, onSelect }: Props) {
             {shard}
           </text>
         ))}
+      {[...new Set(ordered.flatMap(({ group }) => group ?? []))].map(group => {
+        const members = ordered.filter(one => one.group === group).map(({ node }) => node);
+        return (
+          <path
+            key={`group ${group}`}
+            class="live-group"
+            d={`M${members.map(at).join(" L")}`}
+            stroke-width={2 * size + 12}
+          >
+            <title>{`Group ${group}: nodes ${members.join(", ")}`}</title>
+          </path>
+        );
+      })}
       {nodes.flatMap(({ node, doubts = [] }) =>
         doubts
           .filter(doubt => answering.has(doubt.node))
