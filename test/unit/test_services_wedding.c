@@ -153,7 +153,7 @@ static void test_wedding__a_band_that_approves_joins_before_its_deposit (void **
         &(struct reserve_decide_request){.reservation = request.reservation, .decision = RESERVE_DECISION_APPROVE}));
     assert_refused (move (&alice, &request.reservation, &music, TUESDAY + 1, 1), REFUSED, "ANSWERED");
     assert_ok (world_move (w, &alice, &id, items, 2));
-    assert_int_equal (seen_by (&drummer, &id).due_minor, 500);
+    assert_int_equal (seen_by (&drummer, &id).due_minor, 300); /* as agreed before it withdrew */
 }
 
 static void test_wedding__a_concession_covers_only_what_was_approved (void **state)
