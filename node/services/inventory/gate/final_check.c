@@ -4,6 +4,7 @@
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/load.h"
+#include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 
 #define PAGE COUNTER_PAGE_BUCKETS
@@ -234,6 +235,19 @@ static struct load_view exact_view (const struct service_call *call)
     return (struct load_view){.claims.kinds = call->for_portal ? 0 : CLAIMS_OF_GUESTS | CLAIM_TIMES, .is_exact = true};
 }
 
+/* A prepared move holds its old and its new items. Only one of the two will remain, so they may need the same thing. */
+static struct load_view final_view (struct service_call *call)
+{
+    struct load_view view = exact_view (call);
+    const struct txn_prepare_request *request = call->request;
+    if (call->method != NULL && call->method->number == METHOD_NUMBER_TXN_PREPARE && request->has_present) {
+        struct units_demand *own = service_zero (call, sizeof *own);
+        own->reservation = request->part;
+        view.besides = own;
+    }
+    return view;
+}
+
 static struct range span_of (uint32_t page, uint32_t bits)
 {
     const uint64_t first = (uint64_t) page * PAGE;
@@ -251,7 +265,7 @@ static uint32_t gained_bits (const struct final_check *self, const struct id *of
 /* The bookings of one offer share its resources, so only the first in a bucket takes them. */
 static bool counter_fits (const struct final_check *self, struct service_call *call, const struct counter_note *note)
 {
-    struct load_view view = exact_view (call);
+    struct load_view view = final_view (call);
     struct load loads[PAGE];
     uint32_t sales = 0;
     for (unsigned i = 0; i < PAGE; i++)
@@ -307,7 +321,7 @@ static uint32_t more_tables (const struct final_check *self, const struct unit_n
 static bool units_fit (const struct final_check *self, struct service_call *call, const struct unit_note *first)
 {
     const uint32_t gained = gained_bits (self, &first->offer, first->page);
-    const struct load_view view = exact_view (call);
+    const struct load_view view = final_view (call);
     const struct offer_head head = offer_head_of (call, &first->offer);
     struct load_survey survey;
     struct load loads[PAGE];

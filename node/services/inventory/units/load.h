@@ -26,6 +26,7 @@ struct load_view {
     bool is_exact;            /* only what is really given out: no buffer, and no session that nobody has booked */
     bool without_overbooking; /* it is not offered to portals */
     bool without_quota;       /* ask for the offer's own stock alone */
+    const struct units_demand *besides; /* one without items, whose reservation is no rival; or NULL */
 };
 
 /* What a sale in this call must respect. */

@@ -361,6 +361,7 @@ struct resources *load_open_resources (
     if (resources != NULL) {
         resources->claims = view->claims;
         resources->is_exact = view->is_exact;
+        resources->demand = view->besides;
     }
     return resources;
 }
