@@ -179,6 +179,8 @@ void reserve_guest_key_read (struct service_call *call)
     service_reply_ok (call, &reserve_guest_key_reply_type, &reply);
 }
 
+#define LIST_WORK_MAX (100 * METER_MS) /* a filter may leave out many rows that were costly to show */
+
 struct listing {
     const struct reserve_list_request *request;
     unsigned rights; /* for a provider that make its items the caller's; 0: he sees all */
@@ -186,6 +188,7 @@ struct listing {
     struct service_page *page;
     struct reserve_list_reply reply;
     struct reserve_find find;
+    uint64_t work_end; /* 0 before the first row */
 };
 
 /* A partner may list any customer's reservations, but gets the contact only of those that reserve.Get would show it. */
@@ -219,6 +222,10 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     maitre_assert (list->reply.reservations_count <= list->page->limit);
     maitre_assert (list->page->limit <= RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX);
     if (list->reply.reservations_count + list->reply.removed_count == list->page->limit)
+        return SERVICE_ROW_FULL;
+    if (list->work_end == 0)
+        list->work_end = meter.used + LIST_WORK_MAX;
+    else if (meter.used > list->work_end)
         return SERVICE_ROW_FULL;
     size_t before = call->arena->used;
     if (!reserve_load (call, id, row)) {
