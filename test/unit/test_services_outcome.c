@@ -4,6 +4,8 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/booking/closure/closure.h"
+#include "schemas/generated/schedule.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "test/support/services_world.h"
 
@@ -70,6 +72,16 @@ static void test_services_outcome__answer_to_a_question_about_a_question_does_no
     }
 }
 
+/* A closure has either fewer rows, or rows without a new unit and a refund, and no units that are still open. */
+static uint64_t unused_by_closures (void)
+{
+    const uint64_t rows = CLOSURE_REPLY_BOOKINGS_COUNT_MAX, keys = 9, minor = 9, currency = 4;
+    const uint64_t fewer = (rows - CLOSURE_LONG_ROWS_MAX) * CLOSURE_BOOKING_ENCODED_MAX;
+    const uint64_t shorter = rows * (keys + UNIT_NAME_LEN_MAX + minor + currency) +
+                             (uint64_t) CLOSURE_REPLY_STILL_OPEN_COUNT_MAX * UNIT_NAME_LEN_MAX;
+    return fewer < shorter ? fewer : shorter;
+}
+
 /* What services_apply asserts of every answer, and an answer about it. */
 static void test_services_outcome__every_reply_fits_a_record_and_an_answer_about_it (void **state)
 {
@@ -85,7 +97,7 @@ static void test_services_outcome__every_reply_fits_a_record_and_an_answer_about
             continue; /* the shard records the key and its successor; node/calls/revoked_links.c adds the links */
         uint64_t stored_only = methods[i].number == METHOD_NUMBER_GROUPS_ADD /* the digests of invitations */
                                    ? (uint64_t) GROUPS_ADD_REPLY_CUSTOMERS_COUNT_MAX * CODE_DIGEST_LEN_MAX
-                                   : 0;
+                                   : methods[i].number == METHOD_NUMBER_CATALOG_CLOSE ? unused_by_closures () : 0;
         /* A newcomer's list of members comes from the node that he asked, not from the log. Replies to txn.Follow are not recorded. */
         if (writes && methods[i].number != METHOD_NUMBER_CALL_OUTCOME &&
             methods[i].number != METHOD_NUMBER_CLUSTER_JOIN && methods[i].number != METHOD_NUMBER_TXN_FOLLOW)

@@ -371,8 +371,8 @@ static void close_booking (struct service_call *call, struct closing *closing, c
         return;
     plan_booking (call, closing, &booked, &row, &rest);
     call->follower = booked.has_series && is_among (closing->series, closing->changed, &booked.series) ? id : NULL;
-    bool is_listed =
-        reply->bookings_count < CLOSURE_REPLY_BOOKINGS_COUNT_MAX && row.count > 0; /* a hold may have expired */
+    const size_t rows_max = closing->request->move ? CLOSURE_LONG_ROWS_MAX : CLOSURE_REPLY_BOOKINGS_COUNT_MAX;
+    bool is_listed = reply->bookings_count < rows_max && row.count > 0; /* a hold may have expired */
     const bool is_later = closing->changed == CHANGED_MAX ||
                           (closing->is_preview && (!is_listed || (closing->acts && draft_is_full (call))));
     if (row.count > 0 && closing->request->move && !is_later)

@@ -10,4 +10,7 @@
 /* catalog.Close, and as a read catalog.PreviewClose. */
 service_apply closure_close;
 
+/* With `units` or `move`, rows are longer, and the reply must still fit a record of outcomes. */
+#define CLOSURE_LONG_ROWS_MAX 180
+
 #endif

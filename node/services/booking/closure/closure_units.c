@@ -3,12 +3,13 @@
 #include "node/services/booking/closure/closure_move.h"
 
 #include "node/services/base/trial/draft.h"
+#include "node/services/booking/closure/closure.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 
 #define UNITS_CLOSED_MAX CLOSURE_REQUEST_UNITS_COUNT_MAX
-#define ROWS_MAX CLOSURE_REPLY_BOOKINGS_COUNT_MAX
+#define ROWS_MAX CLOSURE_LONG_ROWS_MAX
 #define BLOCK_STAYS_MAX 50 /* that one block may have to move */
 #define COUNTED_MAX 1000   /* remaining stays that one reply counts */
 
