@@ -207,8 +207,8 @@ static void assert_complete (const struct codec_type *type, void *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (is_one_of (field->name,
-                " suspended_ms short_name archived photos logo set_days closures tax_changes " SET_ELSEWHERE))
+        if (is_one_of (field->name, " suspended_ms short_name archived photos logo set_days closures order_closures "
+                                    "tax_changes " SET_ELSEWHERE))
             continue; /* calls of their own set these, and their tests check that an update keeps them */
         if (field->optional && !*presence (field, value) &&
             !is_one_of (field->name, " members original units warnings "))

@@ -116,6 +116,29 @@ static void test_owing__a_closure_says_what_goes_back_and_what_the_caller_cannot
     assert_int_equal (reply.bookings->outcome, CLOSURE_OUTCOME_KEPT);
 }
 
+static enum status order_at (uint64_t wanted_ms)
+{
+    return CALL (&alice, ORDER_PLACE, order_place, .order = world_id (w), .provider = hotel,
+        .lines = &(struct order_line){soup, 1}, .lines_count = 1, SET (wanted_ms, wanted_ms));
+}
+
+static void test_owing__a_closed_business_takes_no_orders (void **state)
+{
+    (void) state;
+    const uint64_t hour_ms = 3600000, evening_ms = ((today + 1) * 24 + 17) * hour_ms;
+    DO (CATALOG_CLOSE, closure, hotel, evening_ms, evening_ms + 4 * hour_ms, SET (all_offers, true));
+    DO (CATALOG_CLOSE, closure, hotel, evening_ms + hour_ms, evening_ms + 2 * hour_ms, SET (all_offers, true),
+        SET (reopen, true));
+    assert_int_equal (
+        CALL (&admin, CATALOG_PATCH_PROVIDER, patch_provider, .provider = hotel, SET (name, BYTES_LITERAL ("Inn"))),
+        STATUS_OK);
+    assert_int_equal (order_at (evening_ms - 1), STATUS_OK);
+    assert_refused (order_at (evening_ms), STATUS_FAILED_PRECONDITION, "SHUT");
+    assert_int_equal (order_at (evening_ms + hour_ms), STATUS_OK);
+    assert_refused (order_at (evening_ms + 3 * hour_ms), STATUS_FAILED_PRECONDITION, "SHUT");
+    assert_int_equal (order_at (evening_ms + 4 * hour_ms), STATUS_OK);
+}
+
 static void test_owing__debtors_have_come_or_cancelled (void **state)
 {
     (void) state;
@@ -216,6 +239,7 @@ int main (void)
         TEST (test_owing__only_the_desk_orders_for_a_party),
         TEST (test_owing__an_order_to_a_table_is_for_the_party_there),
         TEST (test_owing__a_closure_says_what_goes_back_and_what_the_caller_cannot_cancel),
+        TEST (test_owing__a_closed_business_takes_no_orders),
         TEST (test_owing__debtors_have_come_or_cancelled),
         TEST (test_owing__a_quote_says_what_goes_back),
         TEST (test_owing__a_member_without_money_books_but_sees_no_bill),

@@ -75,6 +75,25 @@ task ("S1: an owner closes the restaurant for a day, which cancels its tables an
   assert.equal (await order (), undefined);
 });
 
+task ("S1: a clerk closes a takeaway for one evening, sees its orders, and no more come", async () => {
+  const house = await dining.restaurant (), soup = await dining.dish (house, "Soup", 600);
+  const { token } = await dining.member (await dining.restaurant (), "staff");
+  const order = async time => (await call ("POST", "/v1/orders", { token, body: { provider: house.id, wanted_at: dining.at (time, 2),
+    lines: [{ offer: soup.id, quantity: 1 }], contact: { name: `Di at ${time}`, telephone: "01632 960001" } } })).json.reason;
+  assert.deepEqual ([await order ("17:00"), await order ("20:30")], [undefined, undefined]);
+  const shown = new Date (dining.at ("18:00", 2)).toLocaleDateString ("sv", { timeZone: dining.zone });
+  const page = await visit (`${house.staff}/tables?day=${shown}`, { user: await dining.member (house, "staff") });
+  await press (page, "Close for a time");
+  await enter (dialog (page), { From: "19:00" });
+  await dialog (page).getByText ("Di at 17:00").waitFor ({ state: "detached" });
+  await see (dialog (page), /Di at 20:30/);
+  await dialog (page).getByRole ("button", { name: "Close for this time" }).click ();
+  await see (page, "Closed.");
+  assert.deepEqual ([await order ("17:30"), await order ("20:00")], [undefined, "SHUT"]);
+  await openAgain (page);
+  assert.equal (await order ("20:00"), undefined);
+});
+
 task ("S5: the host and the guest of a dinner restaurant choose among its opening hours", async () => {
   const house = await dining.restaurant ();
   await dining.tables (house, 4, ["1"]);

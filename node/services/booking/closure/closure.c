@@ -157,7 +157,7 @@ static bool change_offers (struct service_call *call, const struct closing *clos
         if (writes)
             catalog_offer_store (call, &offer);
     }
-    return true;
+    return closure_change_orders (call, closing->request, writes);
 }
 
 /* False after refusing. */
@@ -179,7 +179,7 @@ static bool open_offers (struct service_call *call, struct closing *closing)
         !add_dependents (call, closing))
         service_refuse_field (
             call, STATUS_INVALID_ARGUMENT, "TOO_MANY", "at most 64 offers are closed at once; name fewer", "offers");
-    bool missing = closing->offers_count == 0;
+    bool missing = closing->offers_count == 0 && !closure_stops_orders (request);
     for (size_t i = 0; i < request->offers_count; i++)
         missing = missing || !is_among (closing->offers, closing->offers_count, &request->offers[i]);
     if (missing && !call->answered)

@@ -53,4 +53,11 @@ void closure_add_row (
 /* closure_units.c: the whole call, for a request with `units`. */
 void closure_close_units (struct service_call *call);
 
+/* ---- closure_orders.c */
+
+bool closure_stops_orders (const struct closure_request *request);
+
+/* Closes or opens the kitchen for the request's period, if it concerns orders. False after refusing. */
+bool closure_change_orders (struct service_call *call, const struct closure_request *request, bool writes);
+
 #endif

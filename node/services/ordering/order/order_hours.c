@@ -33,6 +33,17 @@ static uint64_t paused_until (const struct order_kitchen *kitchen)
     return provider->has_menu && provider->menu.has_paused_until_ms ? provider->menu.paused_until_ms : 0;
 }
 
+/* The end of the closure in which an order of this time would be begun or be ready, or else that time. */
+static uint64_t after_closure (const struct order_kitchen *kitchen, uint64_t time_ms)
+{
+    for (size_t i = 0; i < kitchen->provider.order_closures_count; i++) {
+        const struct order_closure *closure = &kitchen->provider.order_closures[i];
+        if (time_ms < closure->ends_ms && time_ms + kitchen->ready_ms >= closure->starts_ms)
+            return closure->ends_ms;
+    }
+    return time_ms;
+}
+
 static uint64_t next_open_ms (const struct order_kitchen *kitchen, uint64_t from_ms, bool includes_last_orders)
 {
     struct hours hours;
@@ -41,7 +52,12 @@ static uint64_t next_open_ms (const struct order_kitchen *kitchen, uint64_t from
         return UINT64_MAX;
     hours_of_provider (&kitchen->provider, &hours);
     hours.includes_last_orders = includes_last_orders;
-    return PLANTED (ORDERS_AT_NIGHT) ? time_ms : hours_next_ms (&hours, time_ms);
+    for (;;) { /* each closure is passed once at most */
+        const uint64_t opens_ms = PLANTED (ORDERS_AT_NIGHT) ? time_ms : hours_next_ms (&hours, time_ms);
+        time_ms = after_closure (kitchen, opens_ms);
+        if (time_ms == opens_ms)
+            return opens_ms;
+    }
 }
 
 uint64_t order_kitchen_opens (const struct order_kitchen *kitchen, uint64_t from_ms)

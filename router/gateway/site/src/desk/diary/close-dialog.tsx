@@ -192,7 +192,7 @@ function CloseForm({ day, suggest, offers, units, onClose }: FormProps) {
   });
   const { first, last } = draft;
   const { offers: chosen = [], request = {} } = targets.find(({ key }) => key === draft.target) ?? {};
-  const hasTimes = chosen.some(offer => stepMinutes(offer) ?? offer.use?.day_period);
+  const hasTimes = chosen.length === 0 || chosen.some(offer => stepMinutes(offer) ?? offer.use?.day_period);
   const isNights = chosen.length > 0 && chosen.every(offer => offer.kind === "room");
   const [start, end] = hasTimes ? [draft.start, draft.end] : ["", ""];
   // What has been played or eaten today is not to be cancelled.
@@ -206,19 +206,18 @@ function CloseForm({ day, suggest, offers, units, onClose }: FormProps) {
     move: true,
     ...request,
   };
-  // Closed days in the opening hours also stop orders, and show on the business's page. Only an owner may set them.
+  // Closed days in the opening hours show on the business's page. Only an owner may set them.
   const days = { first_day: start ? addDays(first, 1) : first, last_day: end ? addDays(last, -1) : last };
   const closesDays = request.all_offers && isOwner && days.first_day <= days.last_day;
   const preview = useQuery(async (): Promise<Affected> => {
     if (closure.ends_at <= closure.starts_at) throw new InputError(t("The end must be after the start."));
     if (daysBetween(first, last) >= DAYS_MAX) throw new InputError(t("Close for at most a year at a time."));
-    if (chosen.length === 0) return { bookings: [], remaining: 0, kept: 0 };
     return ask("/v1/providers/{provider}/closures/preview", params, closure);
   }, [closure]);
   const close = async () => {
     const bookings: Booking[] = [];
     let done: Affected = { bookings, remaining: 0, kept: 0 };
-    for (let goesOn = chosen.length > 0; goesOn;) {
+    for (let goesOn = true; goesOn;) {
       const before = done.remaining;
       const body = { ...closure, reason: draft.reason.trim() || undefined };
       done = await write("post", "/v1/providers/{provider}/closures", params, body);
@@ -236,7 +235,7 @@ function CloseForm({ day, suggest, offers, units, onClose }: FormProps) {
       danger
       onSubmit={close}
       subject={closure}
-      disabled={!preview.data || (chosen.length === 0 && !closesDays)}
+      disabled={!preview.data}
       submit={preview.data ? submitText(preview.data) : t("Close for this time")}
     >
       <SelectField
@@ -266,10 +265,7 @@ function CloseForm({ day, suggest, offers, units, onClose }: FormProps) {
         {...bind("reason")}
       />
       <Loaded query={preview}>{affected => <AffectedList affected={affected} offers={offers} />}</Loaded>
-      {takesOrders && (!closesDays || start || end) && (
-        <p class="notice">{t("Orders stop only on whole days that an owner closes. The kitchen can pause them.")}</p>
-      )}
-      {takesOrders && closesDays && <Clashes onlyOrders {...days} />}
+      {takesOrders && <Clashes onlyOrders={closure} />}
     </Form>
   );
 }

@@ -19,14 +19,14 @@ export const unitName = (name: string, offer: Offer | undefined) =>
   offer && /^[A-Z]?\d*$/.test(name) ? `${unitNoun(offer).Noun} ${name}` : name;
 
 /** A period for which some offers are closed, or closed days of the opening hours, or both. */
-type Closed = Schemas["OfferClosure"] & { offers: Offer[]; days: { first_day: string; last_day: string }[] };
+type Closed = Schemas["OfferClosure"] & { offers: Offer[]; isWhole?: boolean; days: { first_day: string; last_day: string }[] };
 
-function closedAt({ opening, zone }: Provider, offers: Offer[]): Closed[] {
-  const all: Closed[] = [];
+function closedAt({ opening, zone, order_closures = [] }: Provider, offers: Offer[]): Closed[] {
+  const all: Closed[] = order_closures.map(closure => ({ ...closure, isWhole: true, offers: [], days: [] }));
   for (const offer of offers)
     for (const closure of offer.closures ?? []) {
       const same = all.find(({ starts_at, ends_at }) => starts_at === closure.starts_at && ends_at === closure.ends_at);
-      if (same) same.offers.push(offer);
+      if (same) Object.assign(same, closure).offers.push(offer);
       else all.push({ ...closure, offers: [offer], days: [] });
     }
   for (const { first_day, last_day = first_day, to_minute } of opening?.exceptions ?? []) {
@@ -76,11 +76,11 @@ export function Closures({ blocks = [] }: { blocks?: Block[] }) {
   const isOwner = useRole() === "owner";
   const offers = useOffers().data?.filter(hasDates);
   if (!offers) return null;
-  const reopen = async ({ starts_at, ends_at, offers: closed, days }: Closed) => {
+  const reopen = async ({ starts_at, ends_at, offers: closed, isWhole, days }: Closed) => {
     for (const range of days) await write("post", "/v1/providers/{id}/hours", { id }, { ...range, usual: true });
-    const which = closed.length === offers.length ? { all_offers: true } : { offers: closed.map(offer => offer.id) };
+    const which = isWhole || closed.length === offers.length ? { all_offers: true } : { offers: closed.map(offer => offer.id) };
     const body = { starts_at, ends_at, reopen: true, ...which };
-    if (closed.length > 0) await write("post", "/v1/providers/{provider}/closures", { provider: id }, body);
+    if (isWhole || closed.length > 0) await write("post", "/v1/providers/{provider}/closures", { provider: id }, body);
   };
   const isComing = ({ to = "" }: Block) => (isDay(to) ? to > today(zone) : ms(to) > Date.now());
   return (

@@ -17,12 +17,16 @@ interface Days {
   first_day?: string;
   last_day?: string;
   on?: Weekday[];
-  onlyOrders?: boolean;
+  /** Instead of days: the orders that are due in this period. */
+  onlyOrders?: { starts_at: string; ends_at: string };
 }
 
 /** A hotel's hours are those of its kitchen, so they concern no room. */
 const expectedItems = ({ stage, own, offers }: Booking) =>
   ["held", "requested", "confirmed"].includes(stage) ? own.filter(({ offer }) => offers[offer]?.kind !== "room") : [];
+
+const isWithin = (time: string, { starts_at, ends_at }: NonNullable<Days["onlyOrders"]>) =>
+  Date.parse(starts_at) <= Date.parse(time) && Date.parse(time) < Date.parse(ends_at);
 
 async function readClashes(
   { id, zone, opening }: Provider,
@@ -46,7 +50,7 @@ async function readClashes(
   return [
     ...bookings.map(({ id, name, from = "", contact }) => ({ path: `/bookings/${id}`, name, at: from, contact })),
     ...orders
-      .filter(order => includes(order.day))
+      .filter(order => (onlyOrders ? isWithin(order.due_at ?? order.created_at, onlyOrders) : includes(order.day)))
       .map(order => ({
         path: `/orders/${order.id}`,
         name: dotted(t("Order {number}", { number: numberOf(order) }), order.contact?.name),
