@@ -119,6 +119,8 @@ void mail_limit_return (struct mail_limit *limit, const char *address, bool has_
 
 enum mail_purpose mail_limit_purpose (enum mail_news news)
 {
+    if (news == MAIL_ACCEPTED || news == MAIL_READY || news == MAIL_ON_ITS_WAY)
+        return MAIL_FOR_PROGRESS;
     return mail_is_notification (news) ? MAIL_FOR_BUSINESS
            : news == MAIL_MESSAGE      ? MAIL_FOR_MESSAGE
                                        : MAIL_FOR_CUSTOMER;

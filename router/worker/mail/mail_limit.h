@@ -32,6 +32,7 @@
 /* A notice to a confirmed address has a purpose of its own, so that a stranger's account cannot use up its total. */
 enum mail_purpose {
     MAIL_FOR_CUSTOMER,
+    MAIL_FOR_PROGRESS,
     MAIL_FOR_MESSAGE,
     MAIL_FOR_BUSINESS,
     MAIL_FOR_RESET,
@@ -40,7 +41,8 @@ enum mail_purpose {
     MAIL_FOR_CONFIRMED
 };
 
-/* The purpose of a provider's mail. A conversation must not use up the count for a cancellation or a receipt. */
+/* The purpose of a provider's mail. Neither a conversation nor the progress of orders may use up the count for a
+ * confirmation, a cancellation or a receipt. */
 enum mail_purpose mail_limit_purpose (enum mail_news news);
 
 /* What a mail is counted by. */

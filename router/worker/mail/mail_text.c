@@ -243,6 +243,9 @@ static void put_money (struct text *text, const struct mail_about *about)
     const char *currency = reservation->currency;
     bool stands = reservation->state == MAITRE_CONFIRMED;
     bool cancelled = reservation->state == MAITRE_CANCELLED_RESERVATION;
+    if (cancelled && reservation->history_count > 1 &&
+        reservation->history[reservation->history_count - 2].stage == MAITRED_RESERVE_STAGE_NO_SHOW)
+        put (text, "%s\r\n", word (text, MAIL_WORD_NO_SHOW));
     if (reservation->total_minor > 0)
         put_amount (text, cancelled ? MAIL_WORD_CANCELLED_PRICE : MAIL_WORD_TOTAL, reservation->total_minor, currency);
     if (reservation->fee_minor > 0)

@@ -112,6 +112,7 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_DISPUTED_ADVICE] =
         "Die Bank hat dieses Geld zurückgebucht. Antworten Sie bei Stripe, bevor die Frist abläuft.",
     [MAIL_WORD_AMOUNT] = "Betrag",
+    [MAIL_WORD_NO_SHOW] = "Der Betrieb hat vermerkt, dass Sie nicht erschienen sind.",
     [MAIL_WORD_CANCELLED_PRICE] = "Preis vor der Stornierung",
     [MAIL_WORD_REFUND] = "Sie erhalten zurück",
     [MAIL_WORD_WITHDRAWN] = "Ein Teil Ihrer Buchung wurde storniert",

@@ -104,6 +104,7 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_DISPUTED_ADVICE] =
         "The cardholder's bank has taken this money back. Answer the dispute at Stripe before its deadline.",
     [MAIL_WORD_AMOUNT] = "Amount",
+    [MAIL_WORD_NO_SHOW] = "The business has recorded that you did not come.",
     [MAIL_WORD_CANCELLED_PRICE] = "Price before the cancellation",
     [MAIL_WORD_REFUND] = "You will be refunded",
     [MAIL_WORD_WITHDRAWN] = "part of your booking was cancelled",

@@ -108,6 +108,7 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_DISPUTED_ADVICE] =
         "El banco ha retirado este dinero. Responda a la disputa en Stripe antes de que venza el plazo.",
     [MAIL_WORD_AMOUNT] = "Importe",
+    [MAIL_WORD_NO_SHOW] = "El negocio ha registrado que no se presentó.",
     [MAIL_WORD_CANCELLED_PRICE] = "Precio antes de la cancelación",
     [MAIL_WORD_REFUND] = "Se le reembolsará",
     [MAIL_WORD_WITHDRAWN] = "se ha cancelado una parte de su reserva",

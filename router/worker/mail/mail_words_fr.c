@@ -109,6 +109,7 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_DISPUTED_ADVICE] =
         "La banque a repris cette somme. Répondez à la contestation sur Stripe avant la date limite.",
     [MAIL_WORD_AMOUNT] = "Montant",
+    [MAIL_WORD_NO_SHOW] = "L’établissement a noté votre absence.",
     [MAIL_WORD_CANCELLED_PRICE] = "Prix avant l’annulation",
     [MAIL_WORD_REFUND] = "Vous serez remboursé de",
     [MAIL_WORD_WITHDRAWN] = "une partie de votre réservation a été annulée",
