@@ -55,6 +55,19 @@ task ("S1: a club closes one court from its diary, which is its only calendar", 
   assert.deepEqual ((await api ("GET", `/v1/providers/${club.id}/plan?day=${inDays (2)}`)).blocks, []);
 }));
 
+task ("V1: a booking keeps its court when the desk changes its time", async () => {
+  const club = await venue ("sports_club");
+  const courts = await offer (club, "Tennis", { kind: "sport", ...inSlots (30), price_minor: 800, people: undefined });
+  await nameUnits (courts, "1", "2");
+  const game = await book ([slot (courts, 2, "10:00", "11:00")], undefined, { unit: "2", contact: { name: "Ben Okri" } });
+  const desk = await club.staff (`/bookings/${game.id}`);
+  await press (desk, "Change booking");
+  await enter (dialog (desk), { Time: "15:00" });
+  await button (desk, /^Change for/).click ();
+  await see (desk, "The booking of Ben Okri is changed.");
+  assert.deepEqual ((await stored (game)).assignments.map (one => one.units), [["2"]]);
+});
+
 task ("S1: an owner closes the restaurant for a day, which cancels its tables and stops orders", async () => {
   const house = await dining.restaurant (), { id: table } = await dining.tables (house, 4, ["1", "2"]);
   const soup = await dining.dish (house, "Soup", 600), day = dining.at ("18:00", 2);

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { until } from "../worker/rig.mjs";
-import { api, checkPage, patience, task, unique } from "./browser.mjs";
+import { api, checkPage, patience, settled, task, unique } from "./browser.mjs";
 import { addPhoto, book, bookingId, business, card, checkOut, datesOf, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking,
   visitByPhone } from "./guest_town.mjs";
-import { dialog, withMail } from "./owner_helpers.mjs";
+import { dialog, enter, withMail } from "./owner_helpers.mjs";
 import { button, CONFIRMED, date, inSlots, nameUnits, tenth, venue } from "./venue.mjs";
-import { APPROVAL, CHANGED, contact, DEPOSIT, offerPrice, requestAt, wedding, withdraw } from "./wedding.mjs";
+import { APPROVAL, CHANGED, contact, DEPOSIT, deskOf, offerPrice, REASON, requestAt, wedding, withdraw } from "./wedding.mjs";
 
 let spareDay = 200; // a replacement is on sale for one day, so that no other test's search finds it
 const appears = (page, text) => page.getByText (text).first ().waitFor ({ timeout: 3 * patience });
@@ -170,6 +170,18 @@ task ("W4: a couple with an account requests a replacement from its own page", a
   await press (page, "Request this date");
   await seeHeading (page, "Your request has been sent");
   assert.equal ((await storedBooking (page)).replaces, id);
+});
+
+task ("W4: a band that withdraws takes its day off sale", async () => {
+  const { band, reserve } = await wedding (true, {}), page = await reserve ("book"), desk = await deskOf (band);
+  await press (desk, "Cancel booking");
+  await enter (desk, { [REASON]: "The van broke" });
+  await press (desk, "Cancel the booking");
+  await until (async () => (await api ("GET", `/v1/offers/${band.offer}`)).closures, "the day is closed");
+  await page.reload ();
+  await see (page, /^Free on /);
+  await settled (page);
+  assert.equal (await button (page, "Add it again").count (), 0);
 });
 
 task ("G16: a customer sees the items of a booking beyond the sixteenth", async () => {

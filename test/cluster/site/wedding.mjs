@@ -47,6 +47,7 @@ export async function withdraw (business, open = "Cancel booking", submit = "Can
   const desk = await deskOf (business);
   await press (desk, open);
   await enter (desk, { [REASON]: "We are ill" });
+  for (const box of await desk.getByLabel ("Take this day off sale").all ()) await box.uncheck ();
   await press (desk, submit);
   return desk;
 }

@@ -5,6 +5,7 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSeesMoney } from "@/api/role";
 import type { Offer } from "@/api/types";
+import { lockedUnit, UnitField } from "@/guest/times/unit-field";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, ErrorMessage, Form } from "@/ui/action";
@@ -25,7 +26,7 @@ export const priceText = ({ total_minor, fee_minor, currency }: Quote) =>
   (fee_minor > 0 ? ` ${t("plus a fee of {amount}", { amount: money(fee_minor, currency) })}` : "");
 
 /** Quotes the move of a booking to `own` in place of this provider's items, and makes it at the quoted price. */
-export function useMove(booking: Booking, own: Item[] | undefined) {
+export function useMove(booking: Booking, own: Item[] | undefined, unit?: string) {
   const { id, version } = booking;
   const [waive, setWaive] = useState(false);
   const seesMoney = useSeesMoney();
@@ -37,6 +38,7 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
   const asksWhoseWish = own !== undefined && (hasNewDates || isJoint) && booking.stage === "confirmed";
   const change = own && {
     items: [...own, ...others],
+    unit,
     waive_fee: waive,
     guests_wish: (asksWhoseWish && (isJoint || booking.whole !== undefined) && !keepTerms) || undefined,
     usual_terms: booking.state === "held" || (hasNewDates && !keepTerms) || undefined,
@@ -90,10 +92,14 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
 
 function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] }) {
   const [items, setItems] = useState(booking.own);
-  const { quote, move, summary } = useMove(
-    booking,
-    JSON.stringify(items) === JSON.stringify(booking.own) ? undefined : items,
-  );
+  const presentUnit = lockedUnit(booking, booking.offers);
+  const [chosenUnit, setUnit] = useState(presentUnit);
+  const [only] = items;
+  const isSingle = items.length === 1 && (only?.quantity ?? 1) === 1 && only?.offer === booking.own[0]?.offer;
+  const unitOffer = isSingle && booking.items.length === 1 && only ? booking.offers[only.offer] : undefined;
+  const unit = unitOffer && chosenUnit;
+  const isSame = JSON.stringify(items) === JSON.stringify(booking.own) && unit === presentUnit;
+  const { quote, move, summary } = useMove(booking, isSame ? undefined : items, unit);
   const fields = useRef<HTMLDivElement>(null);
   useEffect(() => fields.current?.querySelector("input")?.focus(), []);
   // What was sold may have been archived since.
@@ -119,6 +125,7 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
           offers={[...offers, ...new Set(sold)]}
           onChange={setItems}
         />
+        {unitOffer && <UnitField offer={unitOffer} value={unit} onChange={setUnit} />}
       </div>
       {summary}
     </Form>

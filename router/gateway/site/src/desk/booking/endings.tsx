@@ -4,6 +4,7 @@ import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSeesMoney } from "@/api/role";
+import { isDay, timeAt } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
@@ -11,11 +12,18 @@ import { Checkbox, SelectField } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { readBill } from "../money/folio";
 import { InvoiceWarning } from "../money/invoices";
-import { bookedPeriodText, momentText, typesText, unitWord } from "../shared/bookings";
+import { bookedPeriodText, momentText, typesText, unitWord, type Booking } from "../shared/bookings";
 import { isShared } from "../shared/joint";
 import { currentQuote, refundText } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 import { useReason } from "./answer";
+
+/** The only item, if it is let by the day and can be booked without an approval. */
+function bookableDay({ own, offers }: Booking) {
+  const { offer = "", from = "", to = "" } = own[0] ?? {};
+  const { kind, policy } = offers[offer] ?? {};
+  return own.length === 1 && isDay(from) && kind !== "room" && !policy?.approval ? { offer, from, to } : undefined;
+}
 
 export function Cancel({ booking, onClose }: TaskProps) {
   const { id: provider, zone } = useProvider();
@@ -34,6 +42,8 @@ export function Cancel({ booking, onClose }: TaskProps) {
   const quote = currentQuote(query);
   const fee = quote?.fee_minor ?? 0;
   const due = Math.max((quote?.due_minor ?? 0) - (waivesEarlier ? earlier : 0), 0);
+  const day = mayWithdraw && !isGuestsWish ? bookableDay(booking) : undefined;
+  const [closesDay, setClosesDay] = useState(true);
   const cancel = async () => {
     const { version } = waivesEarlier
       ? await write("post", "/v1/reservations/{id}/waive-fee", { id }, { provider, version: booking.version })
@@ -47,6 +57,12 @@ export function Cancel({ booking, onClose }: TaskProps) {
     );
     toast(t("The booking of {name} is cancelled.", { name: booking.name }));
     onClose();
+    if (!day || !closesDay) return;
+    const period = { starts_at: timeAt(day.from, "00:00", zone), ends_at: timeAt(day.to, "00:00", zone) };
+    const closure = { ...period, offers: [day.offer], only_if_empty: true };
+    await write("post", "/v1/providers/{provider}/closures", { provider }, closure).catch(() =>
+      toast(t("The booking is cancelled, but its day is still on sale. Close it in the diary."), { danger: true }),
+    );
   };
   const submit =
     fee > 0 ? t("Cancel with a fee of {amount}", { amount: money(fee, currency) }) : t("Cancel the booking");
@@ -74,6 +90,14 @@ export function Cancel({ booking, onClose }: TaskProps) {
           )}
           value={isGuestsWish}
           onChange={setGuestsWish}
+        />
+      )}
+      {day && (
+        <Checkbox
+          label={t("Take this day off sale")}
+          hint={t("Otherwise, this guest or any other can book you for it again at once.")}
+          value={closesDay}
+          onChange={setClosesDay}
         />
       )}
       {leavesFees && (
@@ -125,6 +149,9 @@ export function NoShow({ booking, onClose }: TaskProps) {
           : t("The guest owes nothing for the booking.")}{" "}
         {paid ? t("They have paid {amount}.", { amount: money(paid, currency) }) : ""}
       </p>
+      {owed > 0 && !waive && booking.cancellation?.[0]?.fee_minor === 0 && (
+        <p class="notice warning">{t("It may be too early: the guest can still cancel free of charge.")}</p>
+      )}
       {!isTable && (
         <Checkbox
           label={t("Free the {noun}", word)}

@@ -154,7 +154,9 @@ function BookingForm({ offers, first, ...props }: Props) {
     const how = soldOut
       ? ({ mode: "waitlist" } as const)
       : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
-    const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
+    // A court is part of the booking and of its mail. A room or table is only assigned.
+    const court = !soldOut && slotOffer?.kind === "sport" && (items[0]?.quantity ?? 1) === 1 ? wantedUnit : undefined;
+    const body = { ...wanted, ...how, unit: court, contact, note: draft.note.trim() || undefined };
     const made = await bookOnce(provider.id, { ...body, expected_total_minor: quote?.total_minor }).finally(() =>
       setUnanswered(lastAttempt(provider.id)),
     );
@@ -168,7 +170,7 @@ function BookingForm({ offers, first, ...props }: Props) {
         ? holdText(made, provider.zone)
         : t("Status: {name}.", { name: stages()[made.stage ?? made.state].name });
     toast(t("The reference is {reference}. {status}", { reference: made.reference, status }));
-    if (wantedUnit && !soldOut) {
+    if (wantedUnit && !soldOut && !court) {
       await write(
         "post",
         "/v1/reservations/{id}/assign",

@@ -1,6 +1,6 @@
 // The businesses that are free in place of one that has withdrawn.
 import { useEffect } from "preact/hooks";
-import { read } from "@/api/client";
+import { read, readAll } from "@/api/client";
 import { pageGuestKey } from "@/api/guest-key";
 import { businessUrl } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
@@ -44,6 +44,10 @@ async function readJoiningPrice({ booking, expanded }: Props, item: Item): Promi
 /** The business that has withdrawn, at the price that the server keeps for it. */
 function Returning({ name, item, onChoose, ...props }: Props & { name: string; item: Item; onChoose: () => unknown }) {
   const { data: price } = useQuery(() => readJoiningPrice(props, item), [props.booking.id, item]);
+  const { id } = props.booking;
+  const { data: requests = [] } = useQuery(() => readAll("/v1/reservations", { replaces: id }, page => page.reservations), [id]);
+  if (requests.some(({ stage, items }) => stage === "declined" && items.some(asked => isSameTime(asked, item))))
+    return <p class="muted">{t("{name} has declined.", { name })}</p>;
   return (
     <p class="muted">
       {t("Did {name} withdraw by mistake?", { name })}{" "}

@@ -67,7 +67,7 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
         {service.hasMenu && <OrderLink party={party} />}
         {isActive && party.assignment && toggle("tables", t("Move or join tables"))}
         {isActive && toggle("booking", t("Change time or size"))}
-        {stage === "confirmed" && (
+        {stage === "confirmed" && Date.parse(party.from) <= Date.now() && (
           <ActionButton class="danger" onClick={noShow}>
             {t("No-show")}
           </ActionButton>
