@@ -129,6 +129,21 @@ static void test_wedding__an_approval_can_waive_the_fee_for_the_move (void **sta
     assert_int_equal (seen_by (&alice, &id).fee_minor, 150);
 }
 
+static void test_wedding__a_price_that_was_only_asked_for_binds_nobody (void **state)
+{
+    (void) state;
+    assert_ok (PATCH (music, .has_terms = true,
+        .terms = {.has_cancellation = true,
+            .cancellation = &(struct cancel_step){false, 0, TERMS_CHARGE_KIND_PERCENT, 50},
+            .cancellation_count = 1}));
+    const struct id id = book_wedding ();
+    const struct reserve_item dearer = {
+        .offer = music, .first = TUESDAY, .has_agreed_price_minor = true, .agreed_price_minor = 400};
+    assert_ok (world_move (w, &drummer, &id, &dearer, 1));
+    assert_ok (world_resolve (w, CANCEL, &alice, &id));
+    assert_int_equal (seen_by (&alice, &id).fee_minor, 150);
+}
+
 static void test_wedding__a_band_that_approves_joins_before_its_deposit (void **state)
 {
     (void) state;
@@ -442,6 +457,7 @@ int main (void)
         TEST (an_approved_date_counts_beside_a_band_that_was_not_asked),
         TEST (terms_apply_to_a_higher_price_that_was_offered),
         TEST (an_approval_can_waive_the_fee_for_the_move),
+        TEST (a_price_that_was_only_asked_for_binds_nobody),
         TEST (a_band_that_approves_joins_before_its_deposit),
         TEST (a_concession_covers_only_what_was_approved),
         TEST (an_approved_date_is_no_further_day_and_ends_with_a_withdrawal),

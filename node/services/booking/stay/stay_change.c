@@ -235,6 +235,7 @@ static void set_levels (const struct commitment_change *change, bool usual_terms
     struct stay_curve most = {0}; /* what the provider's old stays would have cost, less what is settled */
     uint64_t final_ms = STAY_NEVER;
     uint32_t limited = 0;
+    const bool was_bound = before->reservation->state == RESERVE_STATE_CONFIRMED || before->call->rules < RULES_6;
     stay_curve_add (&most, 0, -fee_rates_sum (&change->fees));
     for (const struct stay *old = before->stays; old < before->stays + before->count; old++) {
         if (!is_at (old, &change->provider))
@@ -254,7 +255,7 @@ static void set_levels (const struct commitment_change *change, bool usual_terms
             same != NULL && !same->sold.eased ? amount_max (same->price_minor, same->sold.bound_price_minor) : 0;
         if (same == NULL || same->price_minor != stay->price_minor || (!same->sold.eased && !acts_for_guest (stay))) {
             stay_set_levels (stay, least_minor);
-            stay->sold.has_bound_price_minor = bound_minor > stay->price_minor && acts_for_guest (stay);
+            stay->sold.has_bound_price_minor = bound_minor > stay->price_minor && acts_for_guest (stay) && was_bound;
             stay->sold.bound_price_minor = stay->sold.has_bound_price_minor ? bound_minor : 0;
             if (bound_minor >= stay->price_minor && same != NULL &&
                 stay->price_minor > same->price_minor) { /* a reduction is taken back */
