@@ -94,9 +94,9 @@ task ("D12: the desk works in German, French and Spanish, and guests do not down
   await page.getByText ("Dort ist noch ein anderer Gast eingecheckt.").waitFor ();
   await link (page, "Zimmerplan").click ();
   await field (page, "Sprache").selectOption ("Français");
-  await button (page, "Bloquer une chambre").waitFor ();
+  await button (page, "Fermer temporairement").waitFor ();
   await field (page, "Langue").selectOption ("Español");
-  await button (page, "Bloquear una habitación").waitFor ();
+  await button (page, "Cerrar temporalmente").waitFor ();
 
   const [catalogue] = await Promise.all ([page.waitForResponse (/\/es-.*\.json$/), page.goto ("/")]);
   const texts = await catalogue.json ();
