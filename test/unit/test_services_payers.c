@@ -391,6 +391,24 @@ static void test_payers__payers_share_a_waiver (void **state)
     expect_bill (stay, 3500, 7000, 0);
 }
 
+static void test_payers__an_undone_waiver_and_cancellation_leave_a_firm_its_earlier_fee (void **state)
+{
+    (void) state;
+    charge_half_for_cancelling (twin);
+    const struct id stay = stay_of (4);
+    change_to (stay, 2);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, FIRM ("Acme"),
+        LIST (shares, struct invoice_share, {2, SET (quantity, 1)}));
+    expect_bill (stay, 22000, 11000, 0);
+    const uint64_t starts_ms = w->now_ms += 1000;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay);
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .starts_ms = starts_ms, .ends_ms = starts_ms + 1000),
+        STATUS_OK);
+    expect_bill (stay, 22000, 11000, 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -421,6 +439,7 @@ int main (void)
         TEST (test_payers__the_fee_for_the_first_night_is_its_payers),
         TEST (test_payers__an_undo_restores_the_goodwill_of_the_payer_without_a_fee),
         TEST (test_payers__payers_share_a_waiver),
+        TEST (test_payers__an_undone_waiver_and_cancellation_leave_a_firm_its_earlier_fee),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

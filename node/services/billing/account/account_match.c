@@ -265,6 +265,9 @@ static void share_waiver (const struct matching *work, uint64_t *dropped)
         if (!is_fee (origin->line) &&
             (origin->heirs != NULL ? !origin->line->sold || origin->left > 0 : origin->line->sold))
             return;
+    for (const struct piece *piece = work->pieces; piece < work->pieces + work->count; piece++)
+        if (piece->whole.shown.kind == INVOICE_LINE_KIND_ITEM && piece->is_new && piece->left > 0)
+            return;
     meter_charge (match->count * (match->count + work->count));
     for (size_t i = 0; i < match->count; i++) {
         const struct account_line *fee = match->origins[i].line;
