@@ -19,7 +19,11 @@ export const unitName = (name: string, offer: Offer | undefined) =>
   offer && /^[A-Z]?\d*$/.test(name) ? `${unitNoun(offer).Noun} ${name}` : name;
 
 /** A period for which some offers are closed, or closed days of the opening hours, or both. */
-type Closed = Schemas["OfferClosure"] & { offers: Offer[]; isWhole?: boolean; days: { first_day: string; last_day: string }[] };
+type Closed = Schemas["OfferClosure"] & {
+  offers: Offer[];
+  isWhole?: boolean;
+  days: { first_day: string; last_day: string }[];
+};
 
 function closedAt({ opening, zone, order_closures = [] }: Provider, offers: Offer[]): Closed[] {
   const all: Closed[] = order_closures.map(closure => ({ ...closure, isWhole: true, offers: [], days: [] }));
@@ -78,7 +82,8 @@ export function Closures({ blocks = [] }: { blocks?: Block[] }) {
   if (!offers) return null;
   const reopen = async ({ starts_at, ends_at, offers: closed, isWhole, days }: Closed) => {
     for (const range of days) await write("post", "/v1/providers/{id}/hours", { id }, { ...range, usual: true });
-    const which = isWhole || closed.length === offers.length ? { all_offers: true } : { offers: closed.map(offer => offer.id) };
+    const which =
+      isWhole || closed.length === offers.length ? { all_offers: true } : { offers: closed.map(offer => offer.id) };
     const body = { starts_at, ends_at, reopen: true, ...which };
     if (isWhole || closed.length > 0) await write("post", "/v1/providers/{provider}/closures", { provider: id }, body);
   };

@@ -26,7 +26,8 @@ export function titleOf(booking: Reservation): string {
     checked_in: t("You are checked in"),
     completed: t("Thank you for your visit"),
     no_show: t("You missed this booking"),
-    cancelled: booking.history.at(-2)?.stage === "no_show" ? t("You missed this booking") : t("This booking is cancelled"),
+    cancelled:
+      booking.history.at(-2)?.stage === "no_show" ? t("You missed this booking") : t("This booking is cancelled"),
     released: t("You gave up this booking"),
     left: t("You are no longer on the waiting list"),
     declined: t("Your request was declined"),

@@ -45,7 +45,10 @@ async function readJoiningPrice({ booking, expanded }: Props, item: Item): Promi
 function Returning({ name, item, onChoose, ...props }: Props & { name: string; item: Item; onChoose: () => unknown }) {
   const { data: price } = useQuery(() => readJoiningPrice(props, item), [props.booking.id, item]);
   const { id } = props.booking;
-  const { data: requests = [] } = useQuery(() => readAll("/v1/reservations", { replaces: id }, page => page.reservations), [id]);
+  const { data: requests = [] } = useQuery(
+    () => readAll("/v1/reservations", { replaces: id }, page => page.reservations),
+    [id],
+  );
   if (requests.some(({ stage, items }) => stage === "declined" && items.some(asked => isSameTime(asked, item))))
     return <p class="muted">{t("{name} has declined.", { name })}</p>;
   return (

@@ -68,7 +68,9 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
         <h2>{t("Your order")}</h2>
         <OrderLines order={order} zone={provider.zone} />
         {order.note && <p class="notice user-text">{order.note}</p>}
-        {state === "preparing" && <p class="muted">{t("The kitchen has begun. To change or cancel, please contact it.")}</p>}
+        {state === "preparing" && (
+          <p class="muted">{t("The kitchen has begun. To change or cancel, please contact it.")}</p>
+        )}
         {(state === "placed" || state === "accepted") && (
           <div class="row order-actions no-print">
             {state === "placed" && (
