@@ -9,6 +9,8 @@
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/load.h"
+#include "node/services/inventory/units/units_join.h"
+#include "node/services/inventory/stock/dish.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
 
@@ -223,7 +225,18 @@ static uint64_t common_free (
     return most;
 }
 
-/* The counters do not know which tables are joined or kept for walk-ins, so what they find may not be free. */
+/* restriction_search finds one free unit of each offer. It does not know of tables that are joined or kept for walk-ins,
+ * nor of dishes that are sold out. */
+static bool needs_second_look (struct service_call *call, const struct demands *demands)
+{
+    for (const struct counter_demand *one = demands->list; one < demands->list + demands->count; one++) {
+        const struct offer_head host = taken_host (call, &one->head);
+        if (one->quantity > 1 || units_are_tables (&host) || dish_has_day_limits (call, &one->head))
+            return true;
+    }
+    return false;
+}
+
 static bool search_common (struct service_call *call, const struct demands *demands, uint32_t quantity, uint32_t from,
     uint32_t count, uint32_t *first)
 {
@@ -237,7 +250,7 @@ static bool search_common (struct service_call *call, const struct demands *dema
         if (!restriction_search (call, &query, from, first))
             return false;
         call->arena->used = mark;
-        if (common_free (call, demands, quantity, *first, count) >= quantity)
+        if (!needs_second_look (call, demands) || common_free (call, demands, quantity, *first, count) >= quantity)
             return true;
         if (*first == UINT32_MAX)
             break;
