@@ -217,14 +217,6 @@ static enum task_end write_and_send (struct run *run, const struct reader *reade
 
 /* ---- to guests */
 
-/* Before cluster version 3, an event does not say that the request was approved, or the cancellation taken back. */
-static bool was_approved (const struct maitred_reservation *reservation)
-{
-    const struct maitred_reserve_event *last = &reservation->history[reservation->history_count - 1];
-    return reservation->history_count > 1 && last->stage == MAITRED_RESERVE_STAGE_CONFIRMED &&
-           (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
-}
-
 static enum task_end tell_guest (struct run *run, const struct maitred_task *task, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -232,7 +224,7 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     struct reader reader;
     bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
     const bool is_resent = about->news == MAIL_BOOKED && task->data.len > 1;
-    if (about->news == MAIL_CHANGED && about->withdrawal == NULL && was_approved (reservation))
+    if (about->news == MAIL_CHANGED && about->withdrawal == NULL && mail_was_approved (reservation))
         about->news = MAIL_BOOKED;
     /* A part of a booking over several shards: the guest is told of the whole. */
     if (!maitre_id_is_zero (&reservation->whole) ||
@@ -260,24 +252,6 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
 
 /* ---- to the business */
 
-/* It learns of requests, of withdrawals, and of what customers do themselves. */
-static bool wants_notification (const struct maitred_task *task, const struct mail_about *about)
-{
-    const struct maitred_provider *provider = about->provider->provider;
-    const struct maitred_reservation *reservation = about->reservation;
-    struct maitre_id actor = reservation->actor;
-    if (provider->email == NULL || provider->email[0] == '\0' || provider->notify == MAITRED_PROVIDER_NOTIFY_NONE)
-        return false;
-    if (about->news == MAIL_NOTIFY_REQUESTED || about->news == MAIL_NOTIFY_DECLINED)
-        return true;
-    if (about->news == MAIL_NOTIFY_WITHDRAWN || about->news == MAIL_NOTIFY_JOINED)
-        return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS;
-    if (about->news != MAIL_NOTIFY_BOOKED && task->data.len == MAIL_TASK_BYTES + sizeof actor)
-        memcpy (&actor, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof actor);
-    return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS && maitre_id_equal (&actor, &reservation->customer) &&
-           !maitre_id_equal (&actor, &provider->owner);
-}
-
 static enum task_end tell_business (
     struct run *run, const struct maitred_task *task, struct mail_about *about, uint32_t version)
 {
@@ -287,7 +261,7 @@ static enum task_end tell_business (
     struct reader reader = {.customer = about->reservation->customer, .has_account = !about->reservation->guest};
     if (!look_up (run, &task->provider, &about->provider))
         return fail (run);
-    if (!wants_notification (task, about))
+    if (!mail_business_wants (task, about))
         return TASK_DONE;
     if (!mail_joint_check_notification (run, about, version) || !mail_joint_find_joined (run, task, about))
         return fail (run);
@@ -369,19 +343,6 @@ static enum task_end tell_failing_feed (struct run *run, const struct maitred_ta
     return end;
 }
 
-/* 0 if the refund has been settled, or the dispute won, since the event. */
-static uint64_t alert_amount (const struct maitred_payment *payment, enum mail_news news)
-{
-    const struct maitred_pay_step *step = payment->step;
-    uint64_t sum = 0;
-    if (news == MAIL_REFUND_FAILED)
-        return step != NULL && step->result == MAITRED_PAY_RESULT_REFUSED ? step->amount_minor : 0;
-    for (size_t i = 0; i < payment->reversals_count; i++)
-        if (payment->reversals[i].kind == MAITRED_REVERSAL_KIND_DISPUTE && !payment->reversals[i].has_returned_ms)
-            sum += payment->reversals[i].amount_minor;
-    return sum;
-}
-
 static enum task_end tell_payment_alert (struct run *run, const struct maitred_task *task, enum mail_news news)
 {
     struct maitred_pay_get_request request = {.payment = task->about};
@@ -392,10 +353,10 @@ static enum task_end tell_payment_alert (struct run *run, const struct maitred_t
     if (maitred_pay_get (run->client, &request, NULL, &paid) != MAITRE_OK ||
         maitred_pay_receipts (run->client, &list, NULL, &receipts) != MAITRE_OK) {
         end = fail (run);
-    } else if (receipts->receipts_count > 0 && alert_amount (&paid->payment, news) > 0) {
+    } else if (receipts->receipts_count > 0 && mail_alert_amount (&paid->payment, news) > 0) {
         char id[MAITRE_ID_TEXT_SIZE], page[MAITRE_ID_TEXT_SIZE + 16];
         struct mail_about about = {
-            .news = news, .receipt = receipts->receipts, .amount_minor = alert_amount (&paid->payment, news)};
+            .news = news, .receipt = receipts->receipts, .amount_minor = mail_alert_amount (&paid->payment, news)};
         maitre_id_format (&paid->payment.about, id);
         snprintf (page, sizeof page, "bookings/%s", id);
         end = alert (run, task, about, paid->payment.kind == MAITRED_BILL_KIND_RESERVATION ? page : NULL);

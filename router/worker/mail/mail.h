@@ -219,6 +219,10 @@ int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
 void mail_write_stay_times (FILE *out, const struct mail_about *about, const struct maitred_provider *provider);
 /* Writes "Double, 2 nights" or "Soup x 2". */
 void mail_write_receipt_line (FILE *out, const char *language, const struct maitred_receipt_line *line);
+/* "Until Friday, 00:00" is often read as Friday night, so midnight is written as the minute before, as on the site. */
+uint64_t mail_shown_end_ms (const struct mail_about *about, uint64_t ends_ms);
+/* The hours with which an item by the day was sold, or NULL for the whole day. */
+const struct maitred_opening_period *mail_item_hours (const struct mail_about *about, size_t i);
 
 /* ---- mail_answers.c */
 
@@ -250,6 +254,12 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event);
 
 /* False if the reservation has changed since, so that a later mail says what is true. */
 bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation);
+/* Before cluster version 3, an event does not say that the request was approved, or the cancellation taken back. */
+bool mail_was_approved (const struct maitred_reservation *reservation);
+/* A business learns of requests, of withdrawals, and of what customers do themselves. */
+bool mail_business_wants (const struct maitred_task *task, const struct mail_about *about);
+/* 0 if the refund has been settled, or the dispute won, since the event. */
+uint64_t mail_alert_amount (const struct maitred_payment *payment, enum mail_news news);
 /* Whether the item is a table whose name, such as "Table for 4", would misstate the size of the party. */
 bool mail_hides_table_name (const struct mail_about *about, size_t i);
 

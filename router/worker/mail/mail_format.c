@@ -55,3 +55,20 @@ void mail_write_receipt_line (FILE *out, const char *language, const struct mait
     if (line->partial)
         fprintf (out, " (%s)", mail_word (language, MAIL_WORD_IN_PART));
 }
+
+const struct maitred_opening_period *mail_item_hours (const struct mail_about *about, size_t i)
+{
+    const struct maitred_resource_use *use = about->offers[i]->offer->use;
+    for (size_t k = 0; k < about->reservation->hours_count; k++) {
+        const struct maitred_sold_hours *sold = &about->reservation->hours[k];
+        if (sold->item == i)
+            return sold->day_period.from_minute == 0 && sold->day_period.to_minute == 1440 ? NULL : &sold->day_period;
+    }
+    return use != NULL ? use->day_period : NULL;
+}
+
+uint64_t mail_shown_end_ms (const struct mail_about *about, uint64_t ends_ms)
+{
+    return mail_local_s (about->provider->provider->zone, (int64_t) (ends_ms / 1000)) % 86400 < 60 ? ends_ms - 60000
+                                                                                                   : ends_ms;
+}

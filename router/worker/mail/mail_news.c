@@ -207,3 +207,39 @@ enum mail_news mail_order_news (const struct maitred_order *order, uint64_t vers
     }
     return news;
 }
+
+uint64_t mail_alert_amount (const struct maitred_payment *payment, enum mail_news news)
+{
+    const struct maitred_pay_step *step = payment->step;
+    uint64_t sum = 0;
+    if (news == MAIL_REFUND_FAILED)
+        return step != NULL && step->result == MAITRED_PAY_RESULT_REFUSED ? step->amount_minor : 0;
+    for (size_t i = 0; i < payment->reversals_count; i++)
+        if (payment->reversals[i].kind == MAITRED_REVERSAL_KIND_DISPUTE && !payment->reversals[i].has_returned_ms)
+            sum += payment->reversals[i].amount_minor;
+    return sum;
+}
+
+bool mail_business_wants (const struct maitred_task *task, const struct mail_about *about)
+{
+    const struct maitred_provider *provider = about->provider->provider;
+    const struct maitred_reservation *reservation = about->reservation;
+    struct maitre_id actor = reservation->actor;
+    if (provider->email == NULL || provider->email[0] == '\0' || provider->notify == MAITRED_PROVIDER_NOTIFY_NONE)
+        return false;
+    if (about->news == MAIL_NOTIFY_REQUESTED || about->news == MAIL_NOTIFY_DECLINED)
+        return true;
+    if (about->news == MAIL_NOTIFY_WITHDRAWN || about->news == MAIL_NOTIFY_JOINED)
+        return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS;
+    if (about->news != MAIL_NOTIFY_BOOKED && task->data.len == MAIL_TASK_BYTES + sizeof actor)
+        memcpy (&actor, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof actor);
+    return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS && maitre_id_equal (&actor, &reservation->customer) &&
+           !maitre_id_equal (&actor, &provider->owner);
+}
+
+bool mail_was_approved (const struct maitred_reservation *reservation)
+{
+    const struct maitred_reserve_event *last = &reservation->history[reservation->history_count - 1];
+    return reservation->history_count > 1 && last->stage == MAITRED_RESERVE_STAGE_CONFIRMED &&
+           (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
+}

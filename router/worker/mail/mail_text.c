@@ -133,18 +133,6 @@ static void put_units (struct text *text, const struct mail_about *about, size_t
     }
 }
 
-/* The hours with which an item by the day was sold, or NULL for the whole day. */
-static const struct maitred_opening_period *item_hours (const struct mail_about *about, size_t i)
-{
-    const struct maitred_resource_use *use = about->offers[i]->offer->use;
-    for (size_t k = 0; k < about->reservation->hours_count; k++) {
-        const struct maitred_sold_hours *sold = &about->reservation->hours[k];
-        if (sold->item == i)
-            return sold->day_period.from_minute == 0 && sold->day_period.to_minute == 1440 ? NULL : &sold->day_period;
-    }
-    return use != NULL ? use->day_period : NULL;
-}
-
 /* The reason of the closure for which the provider has given up the item. */
 static void put_closure (struct text *text, const struct mail_about *about, size_t i)
 {
@@ -153,7 +141,7 @@ static void put_closure (struct text *text, const struct mail_about *about, size
     uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
     int64_t start_s = (int64_t) item->first * bucket_s + zone_phase_s (bucket_s, offer->start_minute);
     int64_t end_s = start_s + (int64_t) (item->count > 0 ? item->count : 1) * bucket_s;
-    const struct maitred_opening_period *hours = item_hours (about, i);
+    const struct maitred_opening_period *hours = mail_item_hours (about, i);
     /* Days are counted in local time, and hours and slots in UTC. */
     const struct maitred_time_zone *zone = bucket_s == ZONE_DAY_S ? mail_item_provider (about, i)->zone : NULL;
     if (bucket_s == ZONE_DAY_S && hours != NULL) {
@@ -206,7 +194,7 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
         put_day_number (text, ": ", item->first + count);
         mail_write_stay_times (text->out, about, provider);
     } else if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
-        put_days (text, item_hours (about, i), item->first, count);
+        put_days (text, mail_item_hours (about, i), item->first, count);
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
@@ -256,13 +244,6 @@ static void put_money (struct text *text, const struct mail_about *about)
         put_amount (text, MAIL_WORD_DUE, reservation->due_minor, currency);
 }
 
-/* "Until Friday, 00:00" is often read as Friday night, so midnight is written as the minute before, as on the site. */
-static uint64_t shown_end_ms (const struct mail_about *about, uint64_t ends_ms)
-{
-    return mail_local_s (about->provider->provider->zone, (int64_t) (ends_ms / 1000)) % 86400 < 60 ? ends_ms - 60000
-                                                                                                   : ends_ms;
-}
-
 static void put_next_step (struct text *text, const struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -289,7 +270,7 @@ static void put_next_step (struct text *text, const struct mail_about *about)
         mail_answers_write_change (text->out, about);
     if ((news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_REMINDER) && reservation->cancellation_count > 0 &&
         first->fee_minor == 0 && first->has_ends_ms && first->ends_ms > about->now_ms)
-        put_deadline (text, about, MAIL_WORD_FREE_UNTIL, shown_end_ms (about, first->ends_ms));
+        put_deadline (text, about, MAIL_WORD_FREE_UNTIL, mail_shown_end_ms (about, first->ends_ms));
 }
 
 static void put_reservation (struct text *text, const struct mail_about *about)

@@ -262,9 +262,6 @@ void reserve_answers_put (struct reservation *request, uint64_t *stages);
 /* After a payment for it or one of its parts: an approved request with pay_later is booked once all deposits are paid. */
 void reserve_heard_payment (struct service_call *call, struct reservation *held, const struct id *actor);
 
-/* reserve.Confirm with when_paid. It answers. */
-void reserve_accept (struct service_call *call, struct reservation *held);
-
 /* After the last approval: true if the request is now stored as a hold, because its customer has to pay or to move a booking. */
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor);
 

@@ -61,15 +61,6 @@ void reserve_ask (struct service_call *call, const struct offer_head *heads, str
     reserve_answers_put (request, stages);
 }
 
-/* A part's word is enough: once its provider has approved, its payments cannot be cancelled. */
-static bool deposits_are_paid (struct service_call *call, const struct reservation *whole)
-{
-    for (size_t i = 0; i < whole->parts_count; i++)
-        if (whole->parts[i].has_deposit_minor && !whole->parts[i].deposit_paid)
-            return false;
-    return reserve_customer_has_paid (call, whole);
-}
-
 /* A changed price or a withdrawal needs the customer's consent, of which only the whole knows. */
 static bool waits_for_deposits (const struct service_call *call, const struct reservation *held)
 {
@@ -87,36 +78,17 @@ void reserve_heard_payment (struct service_call *call, struct reservation *held,
     if (held->has_whole) {
         reserve_store_update (call, held); /* which tells the whole */
     } else if (held->stage == RESERVE_STAGE_HELD && held->hold_expires_ms > call->time_ms &&
-               deposits_are_paid (call, held)) {
+               reserve_deposits_are_paid (call, held)) {
         if (!reserve_book_held (call, held, &booked, actor))
             service_damage (call);
         reserve_parts_pass_on (call, &booked);
     }
 }
 
-void reserve_accept (struct service_call *call, struct reservation *held)
-{
-    if (!held->pay_later && reserve_deposit_is_elsewhere (held)) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
-            "deposits in other shards confirm only a request with pay_later; pay them, and then confirm", "when_paid");
-        return;
-    }
-    if (deposits_are_paid (call, held)) {
-        reserve_confirm_held (call, held, held);
-        return;
-    }
-    if (!held->has_accepted_minor || held->accepted_minor != held->total_minor) {
-        held->has_accepted_minor = true;
-        held->accepted_minor = held->total_minor;
-        reserve_store_update (call, held);
-    }
-    reserve_answer (call, held);
-}
-
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor)
 {
     if (!approved->has_replaces && !joint_has_offer (approved) &&
-        (!approved->pay_later || deposits_are_paid (call, approved)))
+        (!approved->pay_later || reserve_deposits_are_paid (call, approved)))
         return false;
     hold_remove (call, approved);
     approved->hold_expires_ms += call->time_ms - approved->created_ms;

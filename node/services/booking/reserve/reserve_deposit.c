@@ -200,3 +200,12 @@ bool reserve_pays_first (struct service_call *call, const struct reservation *re
 {
     return reserve_deposit_is_asked (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
 }
+
+/* A part's word is enough: once its provider has approved, its payments cannot be cancelled. */
+bool reserve_deposits_are_paid (struct service_call *call, const struct reservation *whole)
+{
+    for (size_t i = 0; i < whole->parts_count; i++)
+        if (whole->parts[i].has_deposit_minor && !whole->parts[i].deposit_paid)
+            return false;
+    return reserve_customer_has_paid (call, whole);
+}

@@ -29,6 +29,9 @@ uint64_t reserve_deposit_unpaid (
 /* Whether its customer has paid enough to confirm it, whoever the caller is. Refuses nothing. */
 bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation);
 
+/* The same for a whole, with the deposits of its parts. */
+bool reserve_deposits_are_paid (struct service_call *call, const struct reservation *whole);
+
 /* Whether the provider's deposit is higher than in the stored version of the reservation. */
 bool reserve_deposit_grows (struct service_call *call, const struct reservation *moved, const struct id *provider);
 

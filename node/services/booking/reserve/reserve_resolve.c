@@ -162,6 +162,26 @@ static void confirm_deposits (struct service_call *call, const struct reservatio
         reserve_confirm_held (call, held, &confirmed);
 }
 
+/* reserve.Confirm with when_paid. */
+static void accept_when_paid (struct service_call *call, struct reservation *held)
+{
+    if (!held->pay_later && reserve_deposit_is_elsewhere (held)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "deposits in other shards confirm only a request with pay_later; pay them, and then confirm", "when_paid");
+        return;
+    }
+    if (reserve_deposits_are_paid (call, held)) {
+        reserve_confirm_held (call, held, held);
+        return;
+    }
+    if (!held->has_accepted_minor || held->accepted_minor != held->total_minor) {
+        held->has_accepted_minor = true;
+        held->accepted_minor = held->total_minor;
+        reserve_store_update (call, held);
+    }
+    reserve_answer (call, held);
+}
+
 void reserve_confirm_apply (struct service_call *call)
 {
     const struct reserve_confirm_request *request = call->request;
@@ -179,7 +199,7 @@ void reserve_confirm_apply (struct service_call *call)
             service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
                 "when_paid accepts the whole hold; leave the items out", "items");
         else
-            reserve_accept (call, &held);
+            accept_when_paid (call, &held);
         return;
     }
     if (request->has_items && held.has_parts) {
