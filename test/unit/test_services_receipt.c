@@ -316,6 +316,24 @@ static void test_receipt__has_the_fee_of_a_provider_that_was_left (void **state)
     assert_string_equal (documents (&stay, 1), "+[1 Cancellation fee 2200@1000]");
 }
 
+static void test_receipt__says_how_long_a_slot_is (void **state)
+{
+    (void) state;
+    struct put_offer_request request = nights_request (&hotel, 1);
+    request.kind = OFFER_KIND_SLOT;
+    request.bucket_kind = BUCKET_KIND_SLOT;
+    request.has_slot_minutes = true;
+    request.slot_minutes = 30;
+    request.first_bucket *= 48;
+    request.last_bucket *= 48;
+    struct id court = world_put_offer (w, &request), game = book (&alice, &court, (today + 1) * 48, 2);
+    take_payment (&game, PAY_WAY_CARD, 2 * request.price_minor);
+    struct receipt_line line = receipts_of (&game).receipts[0].lines[0];
+    assert_int_equal (line.quantity, 2);
+    assert_int_equal (line.slot_minutes, 30);
+    assert_false (line.has_period);
+}
+
 static void test_receipt__has_a_no_show_fee_in_place_of_the_stay (void **state)
 {
     (void) state;
@@ -491,6 +509,7 @@ int main (void)
         TEST (keeps_the_rates_of_goodwill_when_a_stay_is_shortened),
         TEST (has_a_fee_at_the_rate_of_its_invoice),
         TEST (has_the_fee_of_a_provider_that_was_left),
+        TEST (says_how_long_a_slot_is),
         TEST (has_a_no_show_fee_in_place_of_the_stay),
         TEST (has_no_tax_on_a_capture_that_came_too_late),
         TEST (is_issued_at_the_desk_after_32_declined_payments),

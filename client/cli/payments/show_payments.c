@@ -366,10 +366,11 @@ static void print_receipt (struct directory *directory, const struct receipt *re
         const char *period = line->period == RECEIPT_PERIOD_NIGHT  ? " night"
                              : line->period == RECEIPT_PERIOD_DAY  ? " day"
                              : line->period == RECEIPT_PERIOD_HOUR ? " hour"
+                             : line->has_slot_minutes              ? " minute"
                                                                    : "";
-        grid_addf (&grid, "%llu%s%s x %.*s%s", (unsigned long long) line->quantity, period,
-            period[0] != '\0' && line->quantity != 1 ? "s" : "", (int) line->name.len, (const char *) line->name.data,
-            line->partial ? " (in part)" : "");
+        const unsigned long long count = line->quantity * (line->has_slot_minutes ? line->slot_minutes : 1);
+        grid_addf (&grid, "%llu%s%s x %.*s%s", count, period, period[0] != '\0' && count != 1 ? "s" : "",
+            (int) line->name.len, (const char *) line->name.data, line->partial ? " (in part)" : "");
         show_money (&grid, line->amount_minor, receipt->currency);
     }
     if (receipt->correction)

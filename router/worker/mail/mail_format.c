@@ -50,6 +50,8 @@ void mail_write_receipt_line (FILE *out, const char *language, const struct mait
     if (period <= MAITRED_RECEIPT_PERIOD_HOUR - MAITRED_RECEIPT_PERIOD_NIGHT)
         fprintf (out, "  %s, %llu %s", line->name, quantity,
             mail_word (language, MAIL_WORD_ONE_NIGHT + 2 * period + (quantity != 1)));
+    else if (line->slot_minutes != 0)
+        fprintf (out, "  %s, %llu min", line->name, quantity * line->slot_minutes);
     else
         fprintf (out, "  %s x %llu", line->name, quantity);
     if (line->partial)

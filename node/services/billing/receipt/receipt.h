@@ -62,6 +62,7 @@ struct receipt_book_line {
     struct receipt_balance_line stored;
     uint64_t quantity;                                     /* as it is sold now */
     uint64_t period;                                       /* what the quantity counts: a receipt_period, or 0 */
+    uint64_t slot_minutes;                                 /* it counts slots of this length, or 0 */
     int64_t price_minor;                                   /* of that quantity; 0: it is not sold */
     uint64_t allocated_minor, allowed_minor, credit_minor; /* in the account, of the payments that have receipts */
     uint64_t share_minor;                                  /* of the movement */

@@ -49,20 +49,25 @@ struct bytes receipt_label (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX])
     return bytes_of (text, len + sizeof ELLIPSIS - 1);
 }
 
-static uint64_t period_of (struct service_call *call, const struct reservation *booked, const struct account_line *line)
+/* What the line's quantity counts, if it is time. */
+static void set_period (struct service_call *call, const struct reservation *booked, const struct account_line *from,
+    struct receipt_book_line *line)
 {
-    if (call->rules < RULES_5 || booked == NULL || line->shown.kind != INVOICE_LINE_KIND_ITEM)
-        return 0;
+    if (call->rules < RULES_5 || booked == NULL || from->shown.kind != INVOICE_LINE_KIND_ITEM)
+        return;
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
-        if (reserve_item_number (booked->items, i) != line->source.item ||
+        if (reserve_item_number (booked->items, i) != from->source.item ||
             !offer_head_load (call, &booked->items[i].offer, &head) || head.kind == OFFER_KIND_TABLE)
             continue;
         if (head.bucket_kind == BUCKET_KIND_NIGHT)
-            return head.kind == OFFER_KIND_ROOM ? RECEIPT_PERIOD_NIGHT : RECEIPT_PERIOD_DAY;
-        return head.bucket_kind == BUCKET_KIND_HOUR ? RECEIPT_PERIOD_HOUR : 0;
+            line->period = head.kind == OFFER_KIND_ROOM ? RECEIPT_PERIOD_NIGHT : RECEIPT_PERIOD_DAY;
+        else if (head.bucket_kind == BUCKET_KIND_HOUR)
+            line->period = RECEIPT_PERIOD_HOUR;
+        else if (call->rules >= RULES_6)
+            line->slot_minutes = head.slot_minutes;
+        return;
     }
-    return 0;
 }
 
 /* The sold lines, or the credit on those that the book has. */
@@ -88,8 +93,8 @@ static void add_lines (struct receipt_book *book, struct folio_booking booking, 
             line->whole_minor += movement->shares[i];
             line->whole_quantity += from->shown.quantity;
         }
-        if (line->period == 0)
-            line->period = period_of (book->call, booking.reservation, from);
+        if (line->period == 0 && line->slot_minutes == 0)
+            set_period (book->call, booking.reservation, from, line);
         line->quantity += sold ? from->shown.quantity : 0;
         line->price_minor += (int64_t) account_price (from);
         line->allowed_minor += sold ? account_allowed (from) : 0;

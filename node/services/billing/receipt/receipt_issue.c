@@ -41,6 +41,8 @@ static struct receipt_line describe (const struct receipt_book_line *line, uint6
         .tax_rate = was->tax_rate,
         .has_period = line->period != 0 && all > 0,
         .period = line->period,
+        .has_slot_minutes = line->slot_minutes != 0 && all > 0,
+        .slot_minutes = line->slot_minutes,
         .has_partial = partial,
         .partial = partial};
 }
