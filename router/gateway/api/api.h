@@ -64,8 +64,8 @@ bool related_expands (const struct exchange *exchange);
  * overwrites the gateway's room. */
 void related_read_early (struct exchange *exchange, const void *request);
 /* Adds the whole object and the expansions. False: the response is an error, or has to wait for reads that were started
- * here or for the offers in context.wanted. */
-bool related_output (struct exchange *exchange, json_t *body);
+ * here or for the offers in context.wanted. If `text` is not NULL, it may get the response in place of the body. */
+bool related_output (struct exchange *exchange, json_t *body, struct writer *text);
 /* Call it when a read has failed. True: the read was only for additions to a successful write, which are now left out. */
 bool related_give_up (struct exchange *exchange);
 

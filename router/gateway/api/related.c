@@ -316,7 +316,27 @@ static void add_whole (struct exchange *exchange, json_t *body)
     json_decref (object);
 }
 
-bool related_output (struct exchange *exchange, json_t *body)
+/* The same as a text, which saves building the object's tree. */
+static void write_whole (struct exchange *exchange, json_t *body, struct writer *text)
+{
+    const struct web_route *getter = exchange->related.getter;
+    const struct web_type *type = resource_type (getter);
+    const struct codec_field *result = fields_find (getter->reply->codec, getter->result, NULL);
+    const char *id = json_string_value (json_object_get (body, "id"));
+    const void *value = id != NULL ? value_of (exchange, getter, id) : NULL;
+    struct codec_field_set missing = {0};
+    if (value == NULL || result->array || !fields_has (result, value))
+        return;
+    const void *object = fields_at (value, result->offset);
+    for (uint32_t i = 0; i < type->codec->field_count; i++)
+        if (json_object_getn (body, type->fields[i].name, type->fields[i].name_len) == NULL)
+            codec_field_set_add (&missing, i);
+    writer_json (text, body);
+    writer_continue_object (text);
+    fields_write_to (&exchange->context, type, object, &missing, text);
+}
+
+bool related_output (struct exchange *exchange, json_t *body, struct writer *text)
 {
     struct related *related = &exchange->related;
     if (related->getter == NULL && !related_expands (exchange))
@@ -324,7 +344,9 @@ bool related_output (struct exchange *exchange, json_t *body)
     if (related->replies == NULL)
         related->replies = json_object ();
     related->reading = true;
-    if (related->getter != NULL && !related->failed)
+    if (related->getter != NULL && !related->failed && text != NULL)
+        write_whole (exchange, body, text);
+    else if (related->getter != NULL && !related->failed)
         add_whole (exchange, body);
     if (related_expands (exchange) && !related->failed)
         add_expanded (exchange, body);

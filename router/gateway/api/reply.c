@@ -146,12 +146,16 @@ static void no_result (struct exchange *exchange)
         exchange, MHD_HTTP_NOT_FOUND, "NOT_FOUND", "id", "there is no such %s; check the id", exchange->route->result);
 }
 
+static bool is_unexpanded_json (const struct exchange *exchange)
+{
+    return !exchange->csv && !exchange->html && !exchange->xml && !exchange->ics && !related_expands (exchange);
+}
+
 /* Whether the response is the reply in JSON, with nothing added to it. */
 static bool is_verbatim (const struct exchange *exchange)
 {
-    return !exchange->csv && !exchange->html && !exchange->xml && !exchange->ics && exchange->related.getter == NULL &&
-           !related_expands (exchange) && resource_paging (exchange->route) == RESOURCE_PAGING_NONE &&
-           !resource_is_report (exchange->route);
+    return is_unexpanded_json (exchange) && exchange->related.getter == NULL &&
+           resource_paging (exchange->route) == RESOURCE_PAGING_NONE && !resource_is_report (exchange->route);
 }
 
 static void add_named (struct codec_field_set *set, const struct web_type *type, const char *name)
@@ -227,10 +231,14 @@ static void show_ok (struct exchange *exchange, const struct maitre_reply *reply
     }
     if ((exchange->related.getter != NULL || related_expands (exchange)) && !keep (exchange, reply))
         exchange->related.failed = true; /* the reply could not wait for further reads */
-    if (related_output (exchange, body))
-        show_body (exchange, reply, body, (struct bytes){0});
+    struct writer text;
+    writer_init (&text, WRITER_TEXT);
+    bool needs_tree = !is_unexpanded_json (exchange) || json_object_get (body, "version") == NULL; /* for the ETag */
+    if (related_output (exchange, body, needs_tree ? NULL : &text))
+        show_body (exchange, reply, body, writer_result_text (&text));
     else
         json_decref (body);
+    writer_close (&text);
 }
 
 void show_reply (struct exchange *exchange, const struct maitre_reply *reply)

@@ -5,6 +5,7 @@
  * request that finds out exchanges the refresh token first.
  */
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -76,12 +77,31 @@ static bool read_claims (const char *token, struct token_claims *claims)
     return read;
 }
 
+/* A program sends the same token with each request, so the latest one is read only once. */
+static bool recall_claims (const char *token, struct token_claims *claims)
+{
+    static _Thread_local struct {
+        char token[GATEWAY_TOKEN_MAX + 1];
+        struct token_claims claims;
+        bool read;
+    } latest;
+    const size_t len = strlen (token);
+    if (len >= sizeof latest.token)
+        return read_claims (token, claims);
+    if (sodium_memcmp (latest.token, token, len + 1) != 0) {
+        memcpy (latest.token, token, len + 1);
+        latest.read = read_claims (token, &latest.claims);
+    }
+    *claims = latest.claims;
+    return latest.read;
+}
+
 static void use_token (struct exchange *exchange, const char *token)
 {
     struct token_claims claims;
     snprintf (exchange->token, sizeof exchange->token, "%s", token);
     exchange->guest = strncmp (token, "guest.", strlen ("guest.")) == 0;
-    if (exchange->guest || !read_claims (token, &claims))
+    if (exchange->guest || !recall_claims (token, &claims))
         return;
     exchange->principal = claims.principal;
     exchange->guest = claims.kind == PRINCIPAL_KIND_GUEST;

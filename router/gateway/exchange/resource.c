@@ -51,7 +51,7 @@ const struct web_type *resource_type (const struct web_route *getter)
     return field != NULL && !field->array ? getter->reply->fields[index].type : getter->reply;
 }
 
-const struct web_route *resource_written (const struct web_route *route)
+static const struct web_route *find_written (const struct web_route *route)
 {
     char path[80];
     size_t prefix = strlen ("/v1/");
@@ -62,6 +62,16 @@ const struct web_route *resource_written (const struct web_route *route)
     snprintf (path, sizeof path, "%.*s/{id}", (int) (prefix + strcspn (route->path + prefix, "/")), route->path);
     const struct web_route *getter = resource_getter (path);
     return getter != NULL && getter->result[0] != '\0' ? getter : NULL;
+}
+
+/* The answer is remembered, because every write asks, and finding it compares the paths of all routes. */
+const struct web_route *resource_written (const struct web_route *route)
+{
+    static _Thread_local const struct web_route *asked, *getter;
+    if (route != asked)
+        getter = find_written (route);
+    asked = route;
+    return getter;
 }
 
 bool resource_is_offer (const struct codec_field *field, const struct web_field *web)

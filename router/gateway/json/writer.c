@@ -179,8 +179,21 @@ void writer_begin_object (struct writer *writer)
 {
     if (writer->form == WRITER_TREE)
         tree_begin (writer, json_object ());
+    else if (writer->continues)
+        writer->continues = false;
     else
         text_begin (writer, '{');
+}
+
+void writer_continue_object (struct writer *writer)
+{
+    maitre_assert (writer->form == WRITER_TEXT);
+    if (writer->failed)
+        return;
+    maitre_assert (writer->at[-2] == '}' && writer->at[-3] != '{');
+    writer->at--;
+    writer->at[-1] = ',';
+    writer->continues = true;
 }
 
 void writer_end_object (struct writer *writer)

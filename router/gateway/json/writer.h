@@ -23,6 +23,7 @@ enum writer_form { WRITER_TEXT, WRITER_TREE };
 struct writer {
     enum writer_form form;
     bool failed;           /* there was no memory */
+    bool continues;        /* writer_continue_object */
     char *text, *at, *end; /* each value is followed by a comma, which the end of its object or array replaces */
     json_t *root, *open[WRITER_DEPTH_MAX];
     size_t depth;
@@ -39,6 +40,8 @@ json_t *writer_result_tree (const struct writer *writer);
 
 void writer_begin_object (struct writer *writer);
 void writer_end_object (struct writer *writer);
+/* The next object becomes a part of the one that has just ended. Precondition: that one has members, and is in a text. */
+void writer_continue_object (struct writer *writer);
 void writer_begin_array (struct writer *writer);
 void writer_end_array (struct writer *writer);
 

@@ -230,9 +230,25 @@ static void test_gateway_writer__dates_are_those_of_the_c_library (void **state)
     assert_string_equal (text, "1970-01-02T20:30:00-03:30");
 }
 
+static void test_gateway_writer__an_object_is_continued_by_nested_and_by_empty_ones (void **state)
+{
+    json_t *parts = json_pack ("[{s:{}}, {}, {s:{s:i}}]", "a", "b", "c", 1);
+    struct writer writer;
+    (void) state;
+    writer_init (&writer, WRITER_TEXT);
+    for (size_t i = 0; i < json_array_size (parts); i++) {
+        if (i > 0)
+            writer_continue_object (&writer);
+        writer_json (&writer, json_array_get (parts, i));
+    }
+    assert_as_jansson (&writer, json_pack ("{s:{}, s:{s:i}}", "a", "b", "c", 1));
+    json_decref (parts);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_gateway_writer__an_object_is_continued_by_nested_and_by_empty_ones),
         cmocka_unit_test (test_gateway_writer__a_tree_may_have_real_numbers_and_null),
         cmocka_unit_test (test_gateway_writer__every_reply_is_the_text_that_jansson_writes),
         cmocka_unit_test (test_gateway_writer__no_result_depends_on_the_reply_around_it),
