@@ -23,7 +23,7 @@ if(NOT (MAITRED_SANITIZE OR MAITRED_FUZZ OR MAITRED_VALGRIND)) # a faster malloc
   # With link-time optimisation, the linker does not see the calls of malloc yet, and would drop the library.
   target_link_libraries(maitre-gateway PRIVATE -Wl,--push-state,--no-as-needed ${MIMALLOC_LIBRARY} -Wl,--pop-state)
 endif()
-target_link_libraries(maitre-gateway PRIVATE gateway_server program)
+target_link_libraries(maitre-gateway PRIVATE gateway_server program process_id)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})
