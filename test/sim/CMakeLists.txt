@@ -70,6 +70,10 @@ file(GLOB sources CONFIGURE_DEPENDS raft/*.c)
 add_executable(maitred_sim seed/main.c ${sources})
 target_link_libraries(maitred_sim PRIVATE simulator)
 
+add_executable(maitred_sim_scale scale/main.c)
+target_link_libraries(maitred_sim_scale PRIVATE simulator)
+add_test(NAME sim_scale COMMAND maitred_sim_scale 9 groups)
+
 # The simulation of gossip alone, with a binary of its own.
 file(GLOB sources CONFIGURE_DEPENDS gossip/*.c)
 add_executable(maitred_sim_gossip ${sources} planted.c)

@@ -10,8 +10,8 @@
 
 static void draw_paths (void)
 {
-    for (uint32_t from = 0; from < OS_MACHINES; from++)
-        for (uint32_t to = 0; to < OS_MACHINES; to++) {
+    for (uint32_t from = 0; from < FLEET_SEED_MACHINES; from++)
+        for (uint32_t to = 0; to < FLEET_SEED_MACHINES; to++) {
             struct network_path *path = &network.paths[from][to];
             bool between_nodes = from != FLEET_CLIENT_MACHINE && to != FLEET_CLIENT_MACHINE;
             *path = (struct network_path){.cut = path->cut};
@@ -32,8 +32,8 @@ static void draw_paths (void)
 static void partition (uint64_t sides, bool cuts_clients)
 {
     sim_trace ("partition %" PRIx64, sides);
-    for (uint32_t from = 0; from < OS_MACHINES; from++)
-        for (uint32_t to = 0; to < OS_MACHINES; to++)
+    for (uint32_t from = 0; from < FLEET_SEED_MACHINES; from++)
+        for (uint32_t to = 0; to < FLEET_SEED_MACHINES; to++)
             network.paths[from][to].cut =
                 (sides >> from & 1) != (sides >> to & 1) &&
                 (cuts_clients || (from != FLEET_CLIENT_MACHINE && to != FLEET_CLIENT_MACHINE));
@@ -146,7 +146,7 @@ static bool inject_everywhere (uint64_t family)
     if (family & (SIM_LOSS | SIM_DELAY | SIM_DUPLICATE | SIM_REORDER)) {
         draw_paths ();
     } else if (family == SIM_PARTITION) {
-        partition (sim_chance (2) ? sim_below (UINT64_C (1) << OS_MACHINES) : 0, simulation.now_us % 4 == 0);
+        partition (sim_chance (2) ? sim_below (UINT64_C (1) << FLEET_SEED_MACHINES) : 0, simulation.now_us % 4 == 0);
     } else if (family == SIM_POWER && !fleet.fragile && sim_chance (3)) {
         FOR_EACH_NODE (node)
             node_power_off (node);
@@ -242,7 +242,7 @@ void faults_heal (void)
     os.preempt_one_in = 0;
     memset (network.paths, 0, sizeof network.paths);
     failpoints_stall (0, NULL, 0);
-    for (struct os_machine *machine = os.machines; machine < os.machines + OS_MACHINES; machine++) {
+    for (struct os_machine *machine = os.machines; machine < os.machines + FLEET_SEED_MACHINES; machine++) {
         struct disk *disk = &machine->disk;
         machine->wall_offset_ms = 0;
         machine->name_fails = disk->slow = disk->nearly_full = disk->full = disk->sync_fails = false;

@@ -71,7 +71,7 @@ void fleet_draw (void)
         draw_small_limits ();
     if (sim_has (SIM_COMPACT | SIM_BAD_BLOCK | SIM_WRONG_ROW) || simulation.options.archive)
         draw_frequent_upkeep ();
-    for (uint32_t machine = 1; machine < OS_MACHINES && sim_has (SIM_DRIFT); machine++)
+    for (uint32_t machine = 1; machine < FLEET_SEED_MACHINES && sim_has (SIM_DRIFT); machine++)
         os.machines[machine].drift_ppm = (int64_t) sim_below (200001) - 100000;
 }
 
@@ -93,7 +93,7 @@ struct fleet_node *fleet_any_node (void)
 uint32_t fleet_spare_machine (void)
 {
     static uint32_t last = FLEET_FOUNDERS_MAX;
-    return last + 1 < OS_MACHINES ? ++last : 0;
+    return last + 1 < FLEET_SEED_MACHINES ? ++last : 0;
 }
 
 void fleet_describe (uint32_t number, uint32_t machine, struct cluster_member *member)
@@ -139,7 +139,7 @@ void fleet_found (void)
         fleet.replication, fleet.groups ? " in groups" : "", fleet.election_timeout_ms);
     simulation.counts.nodes = fleet.nodes_count;
     simulation.counts.shards = fleet.shards_count;
-    for (uint32_t machine = 0; machine < OS_MACHINES; machine++)
+    for (uint32_t machine = 0; machine < sim_max (FLEET_SEED_MACHINES, fleet.nodes_count + 1); machine++)
         os.machines[machine].uptime_us = sim_below (sim_chance (2) ? SIM_SECOND : 1000000 * SIM_SECOND);
     fleet.clients = os_process_new (FLEET_CLIENT_MACHINE, "clients");
     os_call (fleet.clients, create_files, NULL);

@@ -27,7 +27,9 @@
 #include "node/services/rules.h"
 
 #define FLEET_FOUNDERS_MAX 7
-#define FLEET_NODES_MAX 10
+#define FLEET_NODES_MAX (OS_MACHINES - 1)
+#define FLEET_SEED_NODES_MAX 10 /* a seed uses fewer nodes and machines */
+#define FLEET_SEED_MACHINES 24
 #define FLEET_SHARDS_MAX 1200
 #define FLEET_MESSAGE_TTL_MS 3000 /* so that some messages expire in every run */
 #define FLEET_CLIENT_MACHINE 0

@@ -189,7 +189,7 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
 {
     struct observed_replica *self = observed (core);
     if (event->type == SHARD_EVENT_RAFT && event->raft->type == RAFT_APPEND && self->shard == 1 &&
-        (fleet.deaf_nodes >> self->node->number & 1) != 0)
+        fleet.deaf_nodes != 0 && (fleet.deaf_nodes >> self->node->number & 1) != 0)
         return;
     if (event->type == SHARD_EVENT_RAFT && self->shard == fleet.muted.shard &&
         event->raft->from == fleet.muted.replica && event->raft->term == fleet.muted.term)

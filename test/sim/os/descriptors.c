@@ -10,7 +10,7 @@
 
 #include "test/sim/os/os.h"
 
-#define EPOLL_MAX 128
+#define EPOLL_MAX 512
 
 static const char any_descriptor; /* its address is what a polling thread waits for */
 

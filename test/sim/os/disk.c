@@ -190,6 +190,7 @@ void disk_persist (struct disk *disk, struct inode *inode)
 
 bool disk_wait (struct disk *disk)
 {
+    disk->syncs++;
     if (disk->on_sync != NULL)
         disk->on_sync ();
     os_sleep (disk->sync_delay_us + (disk->slow ? sim_between (5 * SIM_MS, 700 * SIM_MS) : sim_between (150, 400)));

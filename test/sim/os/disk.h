@@ -53,6 +53,7 @@ struct disk {
     bool full;              /* RocksDB cannot create a file for ingestion */
     bool sync_fails;        /* the next one */
     uint64_t errors;        /* that it has reported */
+    uint64_t syncs;
     void (*on_sync) (void); /* in the middle of each one */
 };
 

@@ -27,7 +27,7 @@
     result simulated_##name (__VA_ARGS__)
 #define UNUSED __attribute__ ((unused))
 
-#define OS_MACHINES 24
+#define OS_MACHINES 91
 #define OS_DESCRIPTORS 1024
 #define OS_WALL_START_MS UINT64_C (1750000000000)
 
@@ -37,6 +37,7 @@ struct os_machine {
     int64_t drift_ppm;      /* of the monotonic clock */
     uint64_t uptime_us;     /* of that clock when the run began */
     int64_t wall_offset_ms; /* from the true time */
+    uint64_t messages_sent, bytes_sent;
     struct disk disk;
 };
 

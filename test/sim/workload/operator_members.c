@@ -59,7 +59,7 @@ static bool add_node (struct sim_client *client, uint32_t replaces)
     struct curve_keys keys;
     uint8_t key[CURVE_KEY_BYTES];
     machine = machine != 0 ? machine : fleet_spare_machine ();
-    if (fleet.nodes_count == FLEET_NODES_MAX || curve_keys_make (&keys) != STATUS_OK ||
+    if (fleet.nodes_count == FLEET_SEED_NODES_MAX || curve_keys_make (&keys) != STATUS_OK ||
         curve_key_decode (bytes_text (keys.public_text), key) != STATUS_OK ||
         sim_client_insist (client, METHOD_NUMBER_CLUSTER_INVITE, &invite) == NULL)
         return false;

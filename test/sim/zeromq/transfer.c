@@ -118,6 +118,10 @@ static void end_message (struct socket *socket)
     } else if (socket->type == ZMQ_PAIR) {
         pipe_arrive (pipe->peer, message);
     } else {
+        struct os_machine *machine = &os.machines[os.process->machine];
+        machine->messages_sent++;
+        for (const struct frame *frame = message->first; frame != NULL; frame = frame->next)
+            machine->bytes_sent += frame->len;
         connection_send (pipe, message);
     }
 }
