@@ -24,14 +24,16 @@ function wrk (cluster, connections, script, ...words) {
     "--script", file (script), cluster.url, "--", ...words);
 }
 
-function book (cluster, connections, script) {
+/** Returns the file of the offers' ids. */
+function fillOffers (cluster) {
   cluster.run (process.execPath, file ("http_booking.mjs"), "providers", "offers");
-  wrk (cluster, connections, script, "offers", 0, "key", "full");
+  return "offers";
 }
 
-function search (cluster) {
+/** Returns the first and the last day of arrival. */
+function fillHotels (cluster) {
   cluster.run (process.execPath, file ("search.mjs"), "fill", ".");
-  wrk (cluster, 64, "search.lua", ...readFileSync (`${cluster.dir}/arrivals`, "utf8").trim ().split (" "), "dates");
+  return readFileSync (`${cluster.dir}/arrivals`, "utf8").trim ().split (" ");
 }
 
 const overHttp = (kind, start) => ({ gateway: true, count: cluster => cluster.answered (kind), start });
@@ -41,12 +43,9 @@ const NAMED = {
     cluster.run (process.execPath, file ("availability.mjs"), "fill", ".");
     wrk (cluster, 64, "availability.lua", "paths");
   }),
-  "http-booking": overHttp ("write", cluster => book (cluster, 64, "http_booking.lua")),
-  "search": overHttp ("read", search),
-  "search-beside": overHttp ("read", cluster => {
-    search (cluster);
-    book (cluster, 60, "http_booking_paced.lua");
-  }),
+  "http-booking": overHttp ("write", cluster => wrk (cluster, 64, "http_booking.lua", fillOffers (cluster), 0, "key", "full")),
+  "search": overHttp ("read", cluster => wrk (cluster, 64, "search.lua", ...fillHotels (cluster), "dates")),
+  "search-beside": overHttp ("read", cluster => wrk (cluster, 84, "search_beside.lua", fillOffers (cluster), ...fillHotels (cluster))),
   "idle": { // an operation is one second of one node
     idle: true,
     count: cluster => performance.now () / 1000 * cluster.nodes,
