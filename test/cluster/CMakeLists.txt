@@ -45,7 +45,7 @@ function(cluster_test name file timeout labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${give_up} ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
 endfunction()
 
-set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage debian13 failpoints packages quickstart upgrade
+set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage debian13 failpoints optimised packages quickstart upgrade
   upgrade_packages upgrade_release site site_accounts site_guest site_owner site_venues)
 file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.bats)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
