@@ -60,6 +60,31 @@ status_row() { cluster status | awk -v n="$1" '$1 == n'; }
   matches '[123]' "$(leader_of shard:0)"
 }
 
+@test "where: finds a business by its name, also beside an offer of that name, and a booking by its reference" {
+  local provider offer shard reference
+  provider=$(new_provider hotel Quayside)
+  offer=$(new_offer "$provider" --name Quayside)
+  shard=$(ask shard cluster where --id "$provider")
+  reference=$(maitre reserve create "$offer:1" --mode book --for "Ann Daly" | sed -n 's/^ *ref //p')
+  same "$shard" "$(ask shard cluster where Quayside)"
+  same "$shard" "$(ask shard cluster where "$reference" --provider "$provider")"
+  same "$shard" "$(ask shard cluster where --id "${reference,,}" --provider "$provider")"
+  new_provider hotel Inland >/dev/null
+  run -2 maitre cluster where "$reference"
+  matches '*name its provider with --provider*' "$output"
+  run -2 maitre cluster where ZZZZZZ --provider "$provider"
+  matches '*there is no provider or offer ZZZZZZ*' "$output"
+}
+
+@test "methods: describes a method's fields and those of its messages, within 80 columns" {
+  run -0 maitre methods reserve.Create
+  matches '*mode: enum (hold, book, request, waitlist)*items: list of reserve_item*Reply reserve_reply*' "$output"
+  same "" "$(grep -E '.{81}' <<<"$output")" "long lines"
+  same offer "$(ask fields.0.name methods reserve_item)"
+  same true "$(ask request_fields.0.required methods reserve.Get)"
+  run -2 maitre methods reserve.Nothing
+}
+
 # same_leader KEY OTHER-KEY
 same_leader() { local leader; leader=$(cluster leader "$1") && [ "$leader" = "$(cluster leader "$2")" ]; }
 

@@ -152,8 +152,7 @@ static void print_sentence (FILE *out, const struct codec_type *type, const char
     }
 }
 
-/* Ends the pieces and prints them, with every line but the first indented by `hang`. */
-static void print_folded (FILE *out, struct text_pieces *pieces, int indent, int hang)
+void option_help_fold (FILE *out, struct text_pieces *pieces, int indent, int hang)
 {
     char *text = text_end (pieces);
     for (const char *at = text; *at != '\0'; indent = hang) {
@@ -183,7 +182,7 @@ static void print_parts (FILE *out, const struct codec_field *field)
             fprintf (line, " (%s)", plain_value (part));
         fputs (": ", line);
         print_sentence (line, NULL, field_doc (part));
-        print_folded (out, &pieces, TEXT_INDENT + 2, TEXT_INDENT + 4);
+        option_help_fold (out, &pieces, TEXT_INDENT + 2, TEXT_INDENT + 4);
     }
 }
 
@@ -205,14 +204,14 @@ void option_help_print (FILE *out, const struct codec_type *type, const struct o
         fputs ("an amount, such as \"GBP 90.00\"", line);
     else if (field != NULL)
         print_value (line, field);
-    print_folded (out, &pieces, 2, NAME_COLUMNS + 6);
+    option_help_fold (out, &pieces, 2, NAME_COLUMNS + 6);
 
     line = text_begin (&pieces);
     if (field != NULL)
         print_sentence (line, type, field_doc (field));
     if (option->text != NULL)
         fprintf (line, "%s%s", field != NULL ? " " : "", option->text);
-    print_folded (out, &pieces, TEXT_INDENT, TEXT_INDENT);
+    option_help_fold (out, &pieces, TEXT_INDENT, TEXT_INDENT);
     if (field != NULL && option->value == NULL)
         print_parts (out, field);
 }

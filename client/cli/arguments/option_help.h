@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 
+#include "client/formats/text.h"
 #include "schemas/runtime/codec.h"
 
 #define HELP_COLUMNS 80
@@ -21,5 +22,8 @@ struct option_help {
 void option_help_print (FILE *out, const struct codec_type *type, const struct option_help *option);
 /* The list ends with a NULL name. */
 void option_help_list (FILE *out, const struct codec_type *type, const struct option_help *options);
+
+/* Ends the pieces and prints them, with every line but the first indented by `hang`. */
+void option_help_fold (FILE *out, struct text_pieces *pieces, int indent, int hang);
 
 #endif

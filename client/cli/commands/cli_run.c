@@ -484,7 +484,7 @@ int cli_call (struct cli *cli)
         fprintf (cli->help ? stdout : stderr,
             "maitre call METHOD [JSON]       call any method; - reads the JSON from stdin\n"
             "maitre call outcome REQUEST_ID  look up the outcome of a write\n\n"
-            "maitre methods lists the methods. Their fields are in schemas/*.cddl.\n\n"
+            "maitre methods lists the methods, and maitre methods NAME their fields.\n\n"
             "Example: maitre call avail.ListFree '{\"offer\":\"018f...\",\"limit\":5}'\n");
         return cli->help ? CLI_OK : CLI_USAGE;
     }
@@ -521,23 +521,4 @@ int cli_units_add (struct cli *cli)
     json_t *request = NULL;
     int code = units_add_request (cli, &request);
     return request != NULL ? cli_invoke (cli, method_by_number (verb.method), request, &verb) : code;
-}
-
-int cli_methods (struct cli *cli)
-{
-    static const char *const classes[] = {"write", "read", "local", "system-read", "system-write", "fanout"};
-    json_t *rows = json_array ();
-    for (size_t i = 0; i < METHOD_COUNT; i++)
-        json_array_append_new (
-            rows, json_pack ("{s:s, s:i, s:s, s:s, s:s, s:s}", "name", methods[i].name, "number",
-                      (int) methods[i].number, "class", classes[methods[i].class], "request", methods[i].request->name,
-                      "reply", methods[i].reply->name, "routed_by", methods[i].route_path));
-    json_t *object = json_pack ("{s:o}", "methods", rows);
-    if (cli->json) {
-        cli_print_json (object);
-    } else {
-        cli_print_people (object);
-        json_decref (object);
-    }
-    return CLI_OK;
 }

@@ -57,7 +57,7 @@ const struct cli_command cli_commands[] = {
     {"work", "pending and abandoned tasks of maitre-worker", run_group},
 
     {"call", "call any method with JSON, or look up the outcome of a write", cli_call, "developers and testers"},
-    {"methods", "list the methods for maitre call", cli_methods},
+    {"methods", "list the methods for maitre call, or describe one", cli_methods},
     {"events", "watch changes as they happen", run_group},
     {"hook", "webhooks for a provider's events", run_group},
     {"sandbox", "run your tests against a temporary cluster, with faults", cli_sandbox},

@@ -348,6 +348,24 @@ static int refuse_unavailable (const struct directory *directory, const char *na
     return cli_failed (directory->cli, &error);
 }
 
+int directory_search (struct directory *directory, enum directory_what what, const char *name,
+    const struct known **found, size_t *matches)
+{
+    *found = NULL;
+    *matches = 0;
+    directory->finding = true;
+    int code = directory_load (directory, what, directory->home);
+    if (code == CLI_OK)
+        code = find_known (directory, what, name, found, matches);
+    if (code == CLI_OK && (what & DIRECTORY_OFFER) != 0 && (*matches == 0 || directory->archived_first)) {
+        code = load_archived (directory);
+        if (code == CLI_OK)
+            code = find_known (directory, what, name, found, matches);
+    }
+    directory->finding = false;
+    return code;
+}
+
 int directory_find (struct directory *directory, enum directory_what what, const char *name, const struct known **found)
 {
     struct id id;
@@ -356,17 +374,8 @@ int directory_find (struct directory *directory, enum directory_what what, const
         int code = directory_look_up (directory, &id, found);
         return code != CLI_OK || *found != NULL ? code : complain (directory, what, name, 0);
     }
-    size_t matches = 0;
-    directory->finding = true;
-    int code = directory_load (directory, what, directory->home);
-    if (code == CLI_OK)
-        code = find_known (directory, what, name, found, &matches);
-    if (code == CLI_OK && (what & DIRECTORY_OFFER) != 0 && (matches == 0 || directory->archived_first)) {
-        code = load_archived (directory);
-        if (code == CLI_OK)
-            code = find_known (directory, what, name, found, &matches);
-    }
-    directory->finding = false;
+    size_t matches;
+    int code = directory_search (directory, what, name, found, &matches);
     if (code == CLI_OK && directory->partial && matches == 0)
         return refuse_unavailable (directory, name);
     if (code == CLI_OK && directory->partial && !directory->warned) {

@@ -65,6 +65,10 @@ int directory_look_up_zone (struct directory *directory, const struct id *provid
 int directory_find (
     struct directory *directory, enum directory_what what, const char *name, const struct known **found);
 
+/* Counts what has this name, without complaining of none or several. *found is valid if it is one. */
+int directory_search (struct directory *directory, enum directory_what what, const char *name,
+    const struct known **found, size_t *matches);
+
 /* Makes the provider of the request, of --provider or of MAITRE_PROVIDER the home, if one is named; when `needed`, else the only one there is. */
 int directory_go_home (struct directory *directory, bool needed);
 

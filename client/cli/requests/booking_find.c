@@ -398,3 +398,52 @@ int booking_find_guest (struct directory *directory, const char *word, struct id
     free_candidates (&search);
     return code;
 }
+
+/* Precondition: the directory knows all providers, or has a home. */
+static bool has_one_provider (const struct directory *directory)
+{
+    size_t providers = 0;
+    for (size_t i = 0; i < directory->count; i++)
+        providers += !directory->known[i]->is_offer;
+    return directory->home != NULL || providers == 1;
+}
+
+/* Leaves *found zero if no booking or order has this reference. */
+static int find_reference (struct directory *directory, const char *word, struct id *found)
+{
+    struct search search = {.directory = directory, .what = BOOKING_ANY};
+    bool is_known = false;
+    *found = (struct id){0};
+    int code = gather (&search, word);
+    for (size_t i = 0; i < search.count; i++)
+        is_known = is_known || reference_is (&search.candidates[i].id, bytes_text (word));
+    if (code == CLI_OK && is_known)
+        code = decide (&search, word, found);
+    free_candidates (&search);
+    return code;
+}
+
+int booking_find_anything (struct directory *directory, const char *word, struct id *found)
+{
+    const struct known *known;
+    size_t matches = 0, providers = 0;
+    int code = directory_go_home (directory, false);
+    if (code == CLI_OK)
+        code = directory_search (directory, DIRECTORY_ANY, word, &known, &matches);
+    const bool may_be_reference =
+        code == CLI_OK && matches == 0 && reference_read (bytes_text (word), (char[REFERENCE_LEN]){0});
+    if (may_be_reference && has_one_provider (directory)) {
+        code = find_reference (directory, word, found);
+        if (!id_is_zero (found))
+            return code;
+    }
+    if (code == CLI_OK && matches > 1)
+        code = directory_search (directory, DIRECTORY_PROVIDER, word, &known, &providers);
+    if (code == CLI_OK)
+        code = directory_find (directory, providers == 1 ? DIRECTORY_PROVIDER : DIRECTORY_ANY, word, &known);
+    if (code == CLI_OK)
+        *found = known->id;
+    else if (may_be_reference && !has_one_provider (directory))
+        fputs ("to find a booking by its reference, name its provider with --provider NAME\n", stderr);
+    return code;
+}

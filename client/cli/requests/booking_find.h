@@ -16,6 +16,9 @@ enum booking_what { BOOKING_RESERVATION = 1, BOOKING_ORDER = 2, BOOKING_ANY = 3 
  * complaint, which lists whom an ambiguous word may mean. */
 int booking_find (struct directory *directory, enum booking_what what, const char *word, struct id *found);
 
+/* The business or else the offer with this name, or else the booking or order with this reference. */
+int booking_find_anything (struct directory *directory, const char *word, struct id *found);
+
 /* The customer of the bookings and orders with this name or reference. Complains likewise if they are of several guests. */
 int booking_find_guest (struct directory *directory, const char *word, struct id *found);
 

@@ -506,6 +506,18 @@ static int expand_queries (struct directory *directory, json_t *queries)
     return CLI_OK;
 }
 
+static int resolve_where (struct directory *directory, json_t *request)
+{
+    const char *word = json_string_value (json_object_get (request, "id"));
+    struct id id;
+    if (is_id (word))
+        return CLI_OK;
+    int code = booking_find_anything (directory, word, &id);
+    if (code == CLI_OK)
+        json_object_set_new (request, "id", id_json (&id));
+    return code;
+}
+
 /* An id that the request gives to something new is no name. */
 static bool is_new (const char *made, const char *field)
 {
@@ -521,6 +533,8 @@ int resolve_request (struct directory *directory, const struct codec_type *type,
     static const char provider[] = "provider";
     int code = CLI_OK;
     const struct codec_field *first = codec_field_by_name (type, BYTES_LITERAL (provider));
+    if (type == &where_request_type)
+        return resolve_where (directory, request);
     if (type == &avail_check_request_type)
         code = expand_queries (directory, json_object_get (request, "queries"));
     if (first != NULL && json_object_get (request, provider) != NULL)
