@@ -1,12 +1,11 @@
 pkg_check_modules(LIBSODIUM REQUIRED IMPORTED_TARGET GLOBAL libsodium) # the client file's signature, digests of backups
 pkg_check_modules(NCURSES REQUIRED ncursesw) # not its compiler flags, which redefine feature macros
-find_library(CSV_LIBRARY csv REQUIRED)
 
 # One library for each folder, from the bottom to the top. README.md describes them.
 maitred_folder(cli base maitre formats safeguard generated runtime PkgConfig::JANSSON)
 maitred_folder(cli output cli_base client_formats)
 maitred_folder(cli arguments cli_output)
-maitred_folder(cli tables cli_arguments import_sheet ${CSV_LIBRARY})
+maitred_folder(cli tables cli_arguments import_sheet)
 maitred_folder(cli connection cli_output PkgConfig::LIBSODIUM PkgConfig::LIBZMQ)
 maitred_folder(cli names cli_connection)
 maitred_folder(cli requests cli_names cli_arguments)

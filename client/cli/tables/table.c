@@ -1,6 +1,5 @@
-/* Rows by libcsv; here is where the table begins, and which column is which.
+/* Where the table begins, and which column is which.
  */
-#include <csv.h>
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
@@ -8,20 +7,19 @@
 #include "client/cli/output/output.h"
 #include "client/cli/tables/decode.h"
 #include "client/cli/tables/table.h"
+#include "client/import/sheet/delimited.h"
 
 #define HEADER_ROWS_MAX 50 /* titles and remarks above it */
-#define WIDTH_MAX 256
 
 /* One pass over the text with one separator. */
 struct reading {
     struct table *table;
     bool header_only;
-    uint64_t line, row_line; /* where the parser is, and where its row began */
-    bool between;            /* no row has begun */
-    char *cells[WIDTH_MAX];
+    uint64_t row_line; /* where the present row begins */
+    char **cells;
     size_t width;
-    size_t place[WIDTH_MAX]; /* which of the caller's columns it is; SIZE_MAX: none */
-    size_t header_width;     /* 0: the header is still to come */
+    size_t place[DELIMITED_CELLS_MAX]; /* which of the caller's columns it is; SIZE_MAX: none */
+    size_t header_width;               /* 0: the header is still to come */
     size_t rows_above;
     size_t missing; /* how many columns the row that was most like a header lacks */
     char lacks[200];
@@ -131,78 +129,36 @@ static void take_row (struct reading *reading)
     }
 }
 
-static void end_cell (void *data, size_t len, void *user)
+static bool take_any_row (struct delimited_row *row, void *user)
 {
     struct reading *reading = user;
-    if (reading->width == WIDTH_MAX)
-        return;
-    char *cell = strndup (len > 0 ? data : "", len);
-    if (cell != NULL && cell[0] == '\'' && cell[1] != '\0' && strchr ("=+-@", cell[1]) != NULL)
-        cell[0] = ' '; /* it only says that this is a text: show_csv.c */
-    reading->cells[reading->width++] = cell != NULL ? text_trim (cell) : NULL;
-    reading->failed = reading->failed || cell == NULL;
+    reading->cells = row->cells;
+    reading->width = row->count;
+    reading->row_line = row->line;
+    for (size_t i = 0; i < row->count; i++)
+        text_trim (row->cells[i]);
+    if (is_blank (reading))
+        return true;
+    if (reading->header_width > 0)
+        take_row (reading);
+    else if (take_header (reading))
+        reading->header_width = reading->width;
+    else
+        reading->rows_above++;
+    return !reading->failed &&
+           (reading->header_width > 0 ? !reading->header_only : reading->rows_above < HEADER_ROWS_MAX);
 }
 
-static void end_row (int end, void *user)
-{
-    struct reading *reading = user;
-    (void) end;
-    if (!reading->failed && !is_blank (reading)) {
-        if (reading->header_width > 0)
-            take_row (reading);
-        else if (take_header (reading))
-            reading->header_width = reading->width;
-        else
-            reading->rows_above++;
-    }
-    for (size_t i = 0; i < reading->width; i++)
-        free (reading->cells[i]);
-    reading->width = 0;
-    reading->between = true;
-}
-
-static bool is_over (const struct reading *reading)
-{
-    return reading->failed || (reading->header_only && reading->header_width > 0) ||
-           (reading->header_width == 0 && reading->rows_above == HEADER_ROWS_MAX);
-}
-
-/* Line by line, whatever ends them, so that a complaint can name the line. */
 static void read_with (struct reading *reading, char separator, const char *text, size_t len)
 {
-    struct csv_parser parser;
-    const char *end = text + len;
-    if (csv_init (&parser, 0) != 0) {
-        reading->failed = true;
-        return;
-    }
-    csv_set_delim (&parser, (unsigned char) separator);
-    reading->between = true;
-    for (const char *at = text; at < end && !is_over (reading);) {
-        size_t line = 0;
-        while (at + line < end && at[line] != '\n' && at[line] != '\r')
-            line++;
-        reading->line++;
-        if (reading->between && strspn (at, " \t") < line) {
-            reading->row_line = reading->line;
-            reading->between = false;
-        }
-        csv_parse (&parser, at, line, end_cell, end_row, reading);
-        csv_parse (&parser, "\n", 1, end_cell, end_row, reading);
-        at += line;
-        at += at < end && *at == '\r' && at + 1 < end && at[1] == '\n' ? 2 : 1;
-    }
-    csv_set_opts (
-        &parser, CSV_STRICT | CSV_STRICT_FINI); /* forgiving up to here, but for a quote that swallowed the rest */
-    if (!is_over (reading) && csv_fini (&parser, end_cell, end_row, reading) != 0) {
+    uint64_t line;
+    enum delimited_end end = delimited_read (bytes_of (text, len), separator, take_any_row, reading, &line);
+    if (end == DELIMITED_NO_MEMORY)
+        cli_complain (CLI_FAILED, "no memory for the rows of %s", reading->table->path);
+    else if (end == DELIMITED_OPEN_QUOTE)
         cli_complain (CLI_USAGE, "%s, line %llu: a quote is opened and never closed", reading->table->path,
-            (unsigned long long) reading->row_line);
-        reading->failed = true;
-    }
-    for (size_t i = 0; i < reading->width; i++)
-        free (reading->cells[i]);
-    reading->width = 0;
-    csv_free (&parser);
+            (unsigned long long) line);
+    reading->failed = reading->failed || end != DELIMITED_DONE;
 }
 
 /* The separator with which there is a header; '\0' after a complaint. */

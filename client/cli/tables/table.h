@@ -1,6 +1,6 @@
 /* Every table that comes in: CSV as people, Windows and spreadsheets save it.
  *
- * Room: client/cli/tables (iconv, libcsv). Ownership: table_close frees all cells. Thread safety: nothing is shared.
+ * Room: client/cli/tables (iconv). Ownership: table_close frees all cells. Thread safety: nothing is shared.
  *
  * UTF-8 or UTF-16 with or without a byte-order mark, else a Windows code page; any line ends; commas, semicolons or tabs; quotes as in RFC
  * 4180; titles and remarks above the header, blank rows, columns in any order and letter case, columns that nobody asked for. What can be

@@ -1,8 +1,10 @@
-/* CSV with any of the usual separators and line ends. libcsv splits the rows. */
-#include <csv.h>
+/* CSV with any of the usual separators and line ends. */
 #include <string.h>
 
+#include "client/import/sheet/delimited.h"
 #include "client/import/sheet/sheet.h"
+
+_Static_assert(SHEET_COLUMNS_MAX == DELIMITED_CELLS_MAX, "a row that is too wide is refused with this number");
 
 #define SEPARATORS "\t;,|" /* of two that fit equally well, the earlier is taken */
 #define SAMPLE_ROWS (SHEET_TITLE_ROWS_MAX + 10)
@@ -10,44 +12,7 @@
 struct reading {
     struct sheet *sheet;
     size_t rows_max;
-    uint32_t line, row_line; /* where the parser is, and where its row began */
-    bool in_row;
-    const char *cells[SHEET_COLUMNS_MAX];
-    size_t width;
-    uint64_t spaced;
 };
-
-static void end_cell (void *data, size_t len, void *user)
-{
-    struct reading *reading = user;
-    const char *text = data;
-    if (reading->width == SHEET_COLUMNS_MAX) {
-        if (len > 0 && reading->sheet->error == NULL)
-            sheet_refuse_width (reading->sheet, reading->row_line);
-        return;
-    }
-    /* An export puts an apostrophe before a text that a spreadsheet would run as a formula. */
-    size_t skipped = len > 1 && text[0] == '\'' && strchr ("=+-@", text[1]) != NULL;
-    reading->cells[reading->width++] = len > 0 ? sheet_text (reading->sheet, text + skipped, len - skipped) : "";
-}
-
-static void end_row (int end, void *user)
-{
-    struct reading *reading = user;
-    size_t index = reading->sheet->count;
-    (void) end;
-    if (reading->sheet->error == NULL)
-        sheet_add_row (reading->sheet, reading->row_line, reading->cells, reading->width);
-    if (reading->sheet->count > index)
-        reading->sheet->rows[index].spaced = reading->spaced;
-    reading->width = 0;
-    reading->in_row = false;
-}
-
-static bool goes_on (const struct reading *reading)
-{
-    return reading->sheet->error == NULL && reading->sheet->count < reading->rows_max;
-}
 
 /* libcsv drops the spaces around a cell. */
 static uint64_t find_spaced (const char *line, size_t len, char separator)
@@ -62,35 +27,34 @@ static uint64_t find_spaced (const char *line, size_t len, char separator)
     return spaced;
 }
 
-/* Feeds the parser line by line, so that every row knows its line. */
+static bool take_row (struct delimited_row *row, void *user)
+{
+    const struct reading *reading = user;
+    struct sheet *sheet = reading->sheet;
+    const char *cells[DELIMITED_CELLS_MAX];
+    const size_t index = sheet->count;
+    if (row->is_too_wide)
+        return sheet_refuse_width (sheet, (uint32_t) row->line);
+    for (size_t i = 0; i < row->count; i++)
+        cells[i] = row->cells[i][0] != '\0' ? sheet_text (sheet, row->cells[i], strlen (row->cells[i])) : "";
+    if (sheet->error == NULL)
+        sheet_add_row (sheet, (uint32_t) row->line, cells, row->count);
+    if (sheet->count > index)
+        sheet->rows[index].spaced =
+            find_spaced ((const char *) row->first_line.data, row->first_line.len, sheet->separator);
+    return sheet->error == NULL && sheet->count < reading->rows_max;
+}
+
 static void parse (struct sheet *sheet, const char *text, size_t rows_max)
 {
-    struct reading reading = {.sheet = sheet, .rows_max = rows_max};
-    struct csv_parser parser;
-    if (csv_init (&parser, 0) != 0) {
+    uint64_t line;
+    enum delimited_end end =
+        delimited_read (bytes_text (text), sheet->separator, take_row, &(struct reading){sheet, rows_max}, &line);
+    if (end == DELIMITED_NO_MEMORY)
         sheet_refuse (sheet, "there is not enough memory for the file; try again");
-        return;
-    }
-    csv_set_delim (&parser, (unsigned char) sheet->separator);
-    csv_set_blk_size (&parser, 65536);
-    while (*text != '\0' && goes_on (&reading)) {
-        size_t len = strcspn (text, "\r\n");
-        reading.line++;
-        if (!reading.in_row) {
-            reading.row_line = reading.line;
-            reading.spaced = find_spaced (text, len, sheet->separator);
-            reading.in_row = strspn (text, " \t") < len;
-        }
-        csv_parse (&parser, text, len, end_cell, end_row, &reading);
-        csv_parse (&parser, "\n", 1, end_cell, end_row, &reading);
-        text += len;
-        text += text[0] == '\r' && text[1] == '\n' ? 2 : text[0] != '\0';
-    }
-    csv_set_opts (&parser, CSV_STRICT | CSV_STRICT_FINI); /* a stray quote is forgiven, unless it swallows the rest */
-    if (goes_on (&reading) && csv_fini (&parser, end_cell, end_row, &reading) != 0)
-        sheet_refuse (sheet, pool_format (sheet->pool, "line %u: a quote is opened and never closed; correct it",
-                                 (unsigned) reading.row_line));
-    csv_free (&parser);
+    else if (end == DELIMITED_OPEN_QUOTE)
+        sheet_refuse (sheet,
+            pool_format (sheet->pool, "line %u: a quote is opened and never closed; correct it", (unsigned) line));
 }
 
 /* ---- files that a spreadsheet has opened with the wrong separator, and saved again */
