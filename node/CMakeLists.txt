@@ -1,4 +1,4 @@
 # From the bottom to the top: each room links those above it in this list.
-foreach(room failpoint fiber raft gossip health placement keyring services legacy machine shard identity store backup transport core calls members upkeep engine daemon)
+foreach(room failpoint raft gossip health placement keyring services legacy machine shard identity store backup transport core calls members upkeep engine daemon)
   add_subdirectory(${room})
 endforeach()

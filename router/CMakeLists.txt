@@ -1,4 +1,4 @@
-foreach(room ring route front metrics program process_id ics gateway worker wedding sandbox)
+foreach(room fiber ring route front metrics program process_id ics gateway worker wedding sandbox)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

@@ -2,15 +2,17 @@
 
 #include <stdlib.h>
 
-#include "node/fiber/fiber.h"
+#include "router/fiber/fiber.h"
 #include "schemas/runtime/meter.h"
+
+#define STACK_BYTES ((size_t) 8 * 1024 * 1024) /* as large as a main thread's */
 
 struct long_read *long_read_new (size_t arena_bytes)
 {
     struct long_read *self = malloc (sizeof *self + arena_bytes);
     if (self == NULL)
         return NULL;
-    *self = (struct long_read){.fiber = fiber_new ()};
+    *self = (struct long_read){.fiber = fiber_new (STACK_BYTES)};
     arena_init (&self->arena, self + 1, arena_bytes);
     overlay_init (&self->writes, &self->past.state);
     self->writes.metered = true;

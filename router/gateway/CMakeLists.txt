@@ -2,7 +2,7 @@ pkg_check_modules(GATEWAY REQUIRED IMPORTED_TARGET libmicrohttpd jansson libical
 pkg_check_modules(OIDC REQUIRED IMPORTED_TARGET cjose>=0.6.2 libcurl jansson libsodium)
 
 # One library for each folder, from the bottom to the top.
-maitred_folder(gateway budget runtime PkgConfig::GATEWAY)
+maitred_folder(gateway budget fiber runtime PkgConfig::GATEWAY)
 maitred_folder(gateway json gateway_budget maitre formats zone generated runtime PkgConfig::GATEWAY)
 maitred_folder(gateway oidc formats PkgConfig::OIDC)
 maitred_folder(gateway exchange gateway_json route metrics program)

@@ -6,15 +6,16 @@
  *   1. A fiber has its own guards (guard.h): a failed check never jumps from one stack to the other.
  *   2. A paused function may be abandoned by fiber_start or fiber_destroy, so it owns nothing while it is paused.
  */
-#ifndef MAITRED_NODE_FIBER_FIBER_H
-#define MAITRED_NODE_FIBER_FIBER_H
+#ifndef MAITRED_ROUTER_FIBER_FIBER_H
+#define MAITRED_ROUTER_FIBER_FIBER_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 struct fiber;
 
-/* NULL without memory. */
-struct fiber *fiber_new (void);
+/* NULL without memory. Only the pages of the stack that are in use take any. */
+struct fiber *fiber_new (size_t stack_bytes);
 void fiber_destroy (struct fiber **self_p);
 
 /* Sets the function that the next fiber_resume begins. */
