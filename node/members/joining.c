@@ -5,6 +5,7 @@
 
 #include "node/identity/endpoint.h"
 #include "node/members/membership.h"
+#include "node/placement/placement_resize.h"
 
 static void refuse (
     struct membership *membership, struct call *call, enum status status, const char *reason, const char *text)
@@ -235,9 +236,14 @@ static enum placement_verdict foresee (
     if (verdict != PLACEMENT_FINE)
         return verdict;
     forecast->possible = !begins || !current || moves_are_possible (membership, &record, forecast->text);
+    const bool regroups = begins && record.has_groups; /* in further steps, which need room too */
+    if (regroups && !placement_resize_foresee (&record, core->config.shards, &core->arena))
+        return PLACEMENT_NO_MEMORY;
     forecast->fits = !begins || moves_have_room (membership, &record, forecast->text);
     if (!placement_removal (&record, request->node, core->config.shards, &core->arena, reply))
         return PLACEMENT_NO_MEMORY;
+    if (regroups)
+        reply->moves = placement_resize_foreseen_moves (&record, core->config.shards);
     reply->has_ends_zone_protection = reply->ends_zone_protection = current && survives_zone_ends (membership, &record);
     return PLACEMENT_FINE;
 }

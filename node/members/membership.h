@@ -148,7 +148,8 @@ struct membership {
     bool in;               /* what this node has to say about joining is said */
     struct lookup *lookup; /* whereabouts.c; NULL: no name was ever looked up */
     struct move_watch moves;
-    uint64_t resize_checked_ms;
+    uint64_t resize_checked_ms, resize_counted_epoch;
+    uint32_t resize_left; /* at that epoch, once its change had ended */
     uint64_t progress_ms;
     uint32_t progress_done;
     uint64_t moved_ms;     /* when nothing was in the way, or that was last said */

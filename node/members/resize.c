@@ -40,7 +40,10 @@ static void submit (
         .replication = request->has_replication ? request->replication : resize_factor (membership),
         .moves = placement_resize_left (&after, core->config.shards),
         .epoch = membership->placement.record.epoch};
-    bool begins = after.epoch != reply.epoch && placement_resize_foresee (&after, core->config.shards, &core->arena);
+    const bool changes = after.epoch != reply.epoch;
+    const bool foreseen =
+        (changes || reply.moves > 0) && placement_resize_foresee (&after, core->config.shards, &core->arena);
+    const bool begins = changes && foreseen;
     /* A refusal that the system shard has stored would outlast the return of the nodes. */
     if (verdict == PLACEMENT_NODES_DOWN || (verdict != PLACEMENT_FINE && request->dry_run)) {
         joining_refuse (membership, call, verdict);
@@ -50,7 +53,7 @@ static void submit (
     } else if (request->dry_run) {
         reply.has_ends_zone_protection = reply.ends_zone_protection = begins && survives_zone_ends (membership, &after);
         reply.has_stopping_pairs =
-            request->has_groups && survives_pairs (membership, begins ? &after : NULL, &reply.stopping_pairs);
+            request->has_groups && survives_pairs (membership, foreseen ? &after : NULL, &reply.stopping_pairs);
         call_answer_value (membership->calls, call, &reply);
     } else {
         size_t len;
@@ -79,16 +82,38 @@ void resize_start (struct membership *membership, struct call *call, struct byte
         submit (membership, call, &request, hops);
 }
 
+/* Counting plans the whole layout, so the count of a record at rest is remembered. */
+static uint32_t count_left (const struct membership *membership)
+{
+    const struct placement *record = &membership->placement.record;
+    return !record->has_running && membership->resize_counted_epoch == record->epoch
+               ? membership->resize_left
+               : placement_resize_left (record, membership->core->config.shards);
+}
+
+/* A founded cluster with fewer nodes than replicas would lose a voter of each shard if its rows were stored. */
+static bool may_need_step (const struct membership *membership)
+{
+    const struct core *core = membership->core;
+    if (membership->placement.record.has_rows)
+        return count_left (membership) > 0;
+    return core->config.groups ? core->rules >= RULES_6 && roster_count (core) >= core->config.replication
+                               : roster_count (core) >= PLACEMENT_FACTOR_HIGH;
+}
+
 void resize_tick (struct membership *membership)
 {
     struct core *core = membership->core;
     const struct placement *record = &membership->placement.record;
+    if (!record->has_running) {
+        membership->resize_left = count_left (membership);
+        membership->resize_counted_epoch = record->epoch;
+    }
     if (core->rules < RULES_4 || replica_leader (core, 0) != core->config.node || record->has_running ||
         membership->placement.telling || core->now_ms < membership->resize_checked_ms + CHECK_MS)
         return;
     membership->resize_checked_ms = core->now_ms;
-    if (!record->has_rows &&
-        (core->config.groups ? core->rules < RULES_6 : roster_count (core) < PLACEMENT_FACTOR_HIGH))
+    if (!may_need_step (membership))
         return;
     struct set_replication_request request = {0};
     struct placement after;
@@ -105,7 +130,7 @@ void resize_fill_status (const struct membership *membership, struct status_repl
 {
     struct core *core = membership->core;
     const struct placement *record = &membership->placement.record;
-    uint32_t left = placement_resize_left (record, core->config.shards);
+    uint32_t left = count_left (membership);
     reply->has_replication = true;
     reply->replication = resize_factor (membership);
     reply->has_groups = reply->groups = record->has_rows ? record->has_groups : core->config.groups;

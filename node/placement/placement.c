@@ -279,6 +279,9 @@ void placement_inherit (struct placement *record, const struct placement *before
 {
     if (!before->has_running)
         return;
+    /* It may leave a row with two replicas in one zone. A further step repairs that, as it does with groups. */
+    if (before->running.regroups && !record->has_groups)
+        record->has_scatters = record->scatters = true;
     /* A change that follows one of the same node, or takes its place, has undone or renewed all of its moves. */
     uint64_t node = before->running.node;
     bool follows = node == record->running.node || placement_member_state (record, node) == STANDING_LEFT;

@@ -90,6 +90,7 @@ enum placement_verdict {
     PLACEMENT_NODES_DOWN,
     PLACEMENT_TOO_MANY_SHARDS,
     PLACEMENT_NO_GROUPS,
+    PLACEMENT_LESS_THAN_A_GROUP,
     PLACEMENT_OUTDATED, /* the request was made from an older record */
     PLACEMENT_NO_IDS,
     PLACEMENT_NO_MEMORY,

@@ -45,6 +45,8 @@ static const struct placement_objection objections[] = {
         "the replication factor can only change between 3 and 5; for another one, restore a backup into a new cluster"},
     [PLACEMENT_NEEDS_FIVE] = {STATUS_FAILED_PRECONDITION, "TOO_FEW_NODES",
         "five replicas need five nodes; add nodes first: maitre node invite"},
+    [PLACEMENT_LESS_THAN_A_GROUP] = {STATUS_FAILED_PRECONDITION, "TOO_FEW_NODES",
+        "a group needs a node for each replica; add nodes first: maitre node invite"},
     [PLACEMENT_NODES_DOWN] = {STATUS_UNAVAILABLE, "NODE_NOT_REACHED",
         "replicas are added only while all nodes run; start or remove the nodes that maitre cluster status reports as "
         "down"},

@@ -94,6 +94,8 @@ static enum placement_verdict may_regroup (
 {
     if (!placement_groups_fit (shard_count, placement_replication (record, shard_count)))
         return PLACEMENT_NO_GROUPS;
+    if (widths_of (record, shard_count).members < placement_replication (record, shard_count))
+        return PLACEMENT_LESS_THAN_A_GROUP;
     if (record->has_running && (!placement_resizes (record) || placement_recovers (record)))
         return PLACEMENT_RUNNING;
     return request->down_count > 0 ? PLACEMENT_NODES_DOWN : PLACEMENT_FINE;
@@ -212,10 +214,23 @@ static bool forget_leaving (struct placement *record, uint32_t shard_count)
 bool placement_resize_foresee (struct placement *record, uint32_t shard_count, struct arena *arena)
 {
     struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
-    bool fits = placement_spread_follow_groups (&spread, arena), regroups;
+    bool regroups, fits = placement_take_rows (record, false, NULL, shard_count, arena) == PLACEMENT_FINE &&
+                          placement_spread_follow_groups (&spread, arena);
     for (uint32_t step = 0; fits && step < STEPS_MAX &&
                             count_unplanned (record, shard_count, true) + count_regrouped (record, shard_count) > 0;
          step++)
         fits = forget_leaving (record, shard_count) && spread_step (&spread, false, &regroups);
     return fits;
+}
+
+uint32_t placement_resize_foreseen_moves (const struct placement *record, uint32_t shard_count)
+{
+    uint32_t moves = 0;
+    for (uint32_t shard = 0; shard <= shard_count && record->has_running; shard++) {
+        struct placement_row row;
+        placement_row_get (record, shard_count, shard, &row);
+        for (uint32_t i = 0; i < row.count; i++)
+            moves += row.wanted[i].replica >= placement_first_unfilled (record);
+    }
+    return moves;
 }

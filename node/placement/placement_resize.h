@@ -25,7 +25,10 @@ WARN_UNUSED enum placement_verdict placement_resize (struct placement *record,
 /* How many replicas are still to be added, dropped or moved, including those of the running step. */
 uint32_t placement_resize_left (const struct placement *record, uint32_t shard_count);
 
-/* After placement_resize has changed the record: gives the rows their final form. Such a record must not be stored. */
+/* Gives a copy of a record with rows the form that it has after all steps. Such a record must not be stored. */
 WARN_UNUSED bool placement_resize_foresee (struct placement *record, uint32_t shard_count, struct arena *arena);
+
+/* For a record that placement_resize_foresee has changed: the replicas that are new since its running change began. */
+uint32_t placement_resize_foreseen_moves (const struct placement *record, uint32_t shard_count);
 
 #endif

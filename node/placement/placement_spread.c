@@ -422,16 +422,17 @@ static struct exchange find_way_home (const struct work *work, uint32_t shard, c
     return best;
 }
 
-/* From a full node to an empty one, without giving up a zone. The hash scatters the rows of a group over all other nodes. */
+/* To the most zones, and then from a full node to an empty one. The hash scatters the rows of a group over all other nodes. */
 static struct exchange find_way_out (const struct work *work, uint32_t shard, const struct placement_row *row)
 {
     struct exchange best = {0};
     for (uint32_t node = 1; node <= work->spread->record->members_count; node++)
         for (uint32_t i = 0; i < row->count && takes (work, node) && placement_row_find (row, node) == NULL; i++) {
             const uint64_t relief = UINT16_MAX + work->load[row->wanted[i].node] - work->load[node];
+            const uint64_t zones = zones_with (work, row, i, node);
             const uint64_t rank =
-                relief << 32 | (uint32_t) placement_layout_hash (shard, node << 8 | row->wanted[i].node);
-            if (rank > best.rank && zones_with (work, row, i, node) >= zones_of (work, row))
+                zones << 56 | relief << 32 | (uint32_t) placement_layout_hash (shard, node << 8 | row->wanted[i].node);
+            if (rank > best.rank && zones >= zones_of (work, row))
                 best = (struct exchange){i, node, rank};
         }
     return best;

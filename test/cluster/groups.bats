@@ -36,6 +36,20 @@ first_of_group() { maitre cluster members --json | jq "[.nodes[] | select(.group
   verified 100
 }
 
+@test "two nodes in groups both keep their votes" {
+  cluster_new 2 --groups
+  load_begin 2
+  goes_on 3000 # longer than the leader of shard 0 takes to store the groups of a larger cluster
+  load_ends_well
+  status_has 'all(.shards[]; [.replicas[] | select(.learner | not)] | length == 2)'
+}
+
+@test "the scenario with groups passes in the simulator, and fails without them" {
+  maitre chaos run "$ROOT/client/chaos/scenarios/groups.chaos" --simulate
+  sed 's/, in groups$//' "$ROOT/client/chaos/scenarios/groups.chaos" >"$BATS_TEST_TMPDIR/ring.chaos"
+  run -9 maitre chaos run "$BATS_TEST_TMPDIR/ring.chaos" --simulate
+}
+
 @test "groups are refused with two replicas, and cannot be edited out of a configuration" {
   run maitred create-cluster --dir "$BATS_TEST_TMPDIR/two" --nodes 6 --replication 2 --groups
   matches '*groups need three or five replicas*' "$output"

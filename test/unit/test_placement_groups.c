@@ -189,6 +189,41 @@ static void test_placement_groups__a_cluster_regroups_and_goes_back (void **stat
     assert_fair ();
 }
 
+static void test_placement_groups__a_removal_during_a_step_costs_no_zone (void **state)
+{
+    (void) state;
+    for (uint32_t story = 0; story < 18; story++) {
+        const bool groups = story >= 9;
+        if (groups) {
+            set_up_with (9, 3, SHARDS);
+            first = founded (9, 3, three_zones);
+        } else {
+            found_in_groups (9, 3, three_zones);
+        }
+        assert_int_equal (regroup (groups), PLACEMENT_FINE);
+        assert_int_equal (leave (1 + story % 9), PLACEMENT_FINE);
+        (void) settle ();
+        for (uint32_t shard = 1; shard <= shards; shard++) {
+            const struct placement_row row = row_of (shard);
+            assert_int_equal (count_zones (&row), 3);
+        }
+    }
+}
+
+static void test_placement_groups__the_steps_after_a_removal_are_foreseen (void **state)
+{
+    uint32_t first_moves = 0, done = 0;
+    (void) state;
+    found_in_groups (9, 3, three_zones);
+    assert_int_equal (leave (5), PLACEMENT_FINE);
+    placement_count (&record, &first_moves, &done);
+    struct placement copy = record;
+    assert_true (placement_resize_foresee (&copy, shards, &arena));
+    const uint32_t foreseen = placement_resize_foreseen_moves (&copy, shards);
+    assert_true (foreseen > first_moves);
+    assert_in_range (settle (), foreseen, foreseen + 2);
+}
+
 static void test_placement_groups__a_new_factor_gets_new_groups (void **state)
 {
     (void) state;
@@ -251,6 +286,8 @@ static void test_placement_groups__refuses_what_cannot_work (void **state)
     (void) state;
     set_up_with (6, 2, SHARDS);
     assert_int_equal (regroup (true), PLACEMENT_NO_GROUPS);
+    set_up_with (2, 3, SHARDS);
+    assert_int_equal (regroup (true), PLACEMENT_LESS_THAN_A_GROUP);
     set_up_with (6, 3, SHARDS);
     assert_int_equal (
         ask ((struct set_replication_request){.has_groups = true, .groups = true, .down = &down, .down_count = 1}),
@@ -306,6 +343,8 @@ int main (void)
         cmocka_unit_test (test_placement_groups__growing_and_shrinking_move_little),
         cmocka_unit_test (test_placement_groups__each_group_spans_the_zones),
         cmocka_unit_test (test_placement_groups__a_cluster_regroups_and_goes_back),
+        cmocka_unit_test (test_placement_groups__a_removal_during_a_step_costs_no_zone),
+        cmocka_unit_test (test_placement_groups__the_steps_after_a_removal_are_foreseen),
         cmocka_unit_test (test_placement_groups__a_new_factor_gets_new_groups),
         cmocka_unit_test (test_placement_groups__a_machine_that_takes_a_place_takes_its_group),
         cmocka_unit_test (test_placement_groups__a_recovery_refills_rows_within_groups),
