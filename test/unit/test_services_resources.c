@@ -374,6 +374,23 @@ static void test_resources__an_overdue_guest_keeps_a_room_that_the_house_was_sol
     assert_ok (attend (CHECK_IN, &desk, &family));
 }
 
+static void test_resources__a_house_keeps_its_rooms_while_its_guests_are_overdue (void **state)
+{
+    (void) state;
+    const struct id house = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (add_units (&room, "A"));
+    assert_ok (take (&house, "AB"));
+    struct id family = book (&desk, &house, today, 1);
+    assert_ok (attend (CHECK_IN, &desk, &family));
+    w->now_ms += UINT64_C (6) * 86400000;
+    assert_ok (take (&house, "B"));
+    assert_ok (take (&house, "BC")); /* a further change forgets the uses that nobody has */
+    struct id guest = book (&desk, &room, today + 6, 1);
+    assert_refused (attend (CHECK_IN, &desk, &guest), REFUSED, "UNIT_OCCUPIED");
+    assert_ok (attend (CHECK_OUT, &desk, &family));
+    assert_ok (attend (CHECK_IN, &desk, &guest));
+}
+
 /* ---- every start and length of a night, against a list of what is in use */
 
 struct way {
@@ -511,6 +528,7 @@ int main (void)
         TEST (joined_tables_are_resources),
         TEST (bad_settings_are_refused),
         TEST (an_overdue_guest_keeps_the_room),
+        TEST (a_house_keeps_its_rooms_while_its_guests_are_overdue),
         TEST (an_overdue_guest_keeps_a_room_that_the_house_was_sold_with),
         TEST (the_grid_and_the_search_offer_exactly_what_can_be_booked),
     };

@@ -294,6 +294,25 @@ static uint64_t first_that_matters (struct service_call *call, const struct id *
                : UINT32_MAX;
 }
 
+/* Guests have their rooms until they check out, however long ago their stay has ended. `former` may be NULL. */
+static size_t list_guests (struct service_call *call, const struct id *offer, const struct former_use *former,
+    struct id guests[RESOURCE_GUESTS_MAX])
+{
+    const struct resource_side side = {.head = offer_head_of (call, offer), .former = former};
+    return offer_is_overnight (&side.head)
+               ? resource_guests_list (call, &side, calendar_bucket (call, &side.head, call->time_ms), &(struct id){0},
+                     guests, RESOURCE_GUESTS_MAX)
+               : 0;
+}
+
+static bool is_still_kept (struct service_call *call, const struct former_use *former)
+{
+    struct id guests[RESOURCE_GUESTS_MAX];
+    return resource_kept_next (call, former, (struct range){first_that_matters (call, &former->offer), UINT64_MAX},
+               &(struct resource_kept){0}) ||
+           list_guests (call, &former->offer, former, guests) > 0;
+}
+
 bool catalog_sales_plan (
     struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan)
 {
@@ -303,9 +322,7 @@ bool catalog_sales_plan (
     users->former = service_alloc (call, (old.former_count + 1) * sizeof *users->former);
     for (size_t i = 0; i < old.former_count; i++)
         if (!(plan->bookings_follow && id_equal (&old.former[i].offer, &offer->offer)) &&
-            resource_kept_next (call, &old.former[i],
-                (struct range){first_that_matters (call, &old.former[i].offer), UINT64_MAX},
-                &(struct resource_kept){0}))
+            is_still_kept (call, &old.former[i]))
             users->former[users->former_count++] = old.former[i];
     users->has_former = users->former_count > 0;
     const struct former_use after = use_of (offer), before = present != NULL ? use_of (present) : after;
@@ -342,6 +359,14 @@ void catalog_sales_keep (struct service_call *call, const struct resource_users 
             resource_kept_add (call, kept, buckets, reservation);
     }
     call->arena->used = mark;
+}
+
+void catalog_sales_keep_guests (struct service_call *call, const struct resource_users *users)
+{
+    struct id guests[RESOURCE_GUESTS_MAX];
+    const size_t count = list_guests (call, &users->former[users->former_count - 1].offer, NULL, guests);
+    for (size_t i = 0; i < count; i++)
+        catalog_sales_keep (call, users, &guests[i]);
 }
 
 void catalog_sales_report (struct service_call *call, const struct offer *offer, const struct id *reservation)

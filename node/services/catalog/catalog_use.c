@@ -302,6 +302,8 @@ void catalog_use_commit (struct service_call *call, const struct offer *offer, c
         service_store (call, &key, &resource_users_type, &plan->users);
     else
         service_remove (call, &key);
+    if (plan->keeps)
+        catalog_sales_keep_guests (call, &plan->users);
     for (size_t i = 0; i < plan->coming.count; i++) {
         struct units_demand demand;
         catalog_clash_demand (call, &plan->coming.ids[i], &demand);

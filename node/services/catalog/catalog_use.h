@@ -37,6 +37,8 @@ bool catalog_use_allows_capacity (struct service_call *call, const struct offer 
 bool catalog_sales_plan (
     struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan);
 void catalog_sales_keep (struct service_call *call, const struct resource_users *users, const struct id *reservation);
+/* The same for the guests in the house, of whom overdue ones are not among the coming bookings. */
+void catalog_sales_keep_guests (struct service_call *call, const struct resource_users *users);
 
 /* If it is a part with an item of the offer, its whole hears which hours it keeps. */
 void catalog_sales_report (struct service_call *call, const struct offer *offer, const struct id *reservation);

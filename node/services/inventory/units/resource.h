@@ -215,6 +215,12 @@ void resource_events_store (
 
 /* ---- resource_guests.c */
 
+#define RESOURCE_GUESTS_MAX 32 /* of the latest stays, among which guests are looked for */
+
+/* The reservations that are checked in to an overnight offer, overdue ones included. Returns their number. */
+size_t resource_guests_list (struct service_call *call, const struct resource_side *side, uint64_t now,
+    const struct id *besides, struct id *guests, size_t most);
+
 /* A rival whose guest is checked in to this unit, or to what the whole offer takes; or NULL. `self` may be NULL. */
 const struct resource_rival *resource_guests_find (
     const struct resources *self, uint32_t unit, uint64_t now, const struct id *besides);

@@ -5,8 +5,6 @@
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/resource.h"
 
-#define LOOKED_BACK_MAX 32 /* absent guests behind whom the last one is still found */
-
 static bool is_checked_in (const struct reservation *booked, size_t i)
 {
     return (booked->has_stages ? booked->stages[i] : booked->stage) == RESERVE_STAGE_CHECKED_IN;
@@ -34,26 +32,32 @@ static bool is_in (
     return end > now || (end > 0 && other_end <= end);
 }
 
-static bool house_has_guest (
-    struct service_call *call, const struct resource_side *side, uint64_t now, const struct id *besides)
+size_t resource_guests_list (struct service_call *call, const struct resource_side *side, uint64_t now,
+    const struct id *besides, struct id *guests, size_t most)
 {
-    const struct offer_head *house = &side->head;
     const struct key first = resource_rows_of (side);
     struct key at = first;
     key_u32 (&at, (uint32_t) now + COUNTER_RUN_BUCKETS_MAX);
-    bool found = false;
+    size_t count = 0;
     for (size_t seen = 0, mark = call->arena->used;
-         !found && seen < LOOKED_BACK_MAX && rows_previous (call->state, &first, &at);) {
+         count < most && seen < RESOURCE_GUESTS_MAX && rows_previous (call->state, &first, &at);) {
         const struct id id = rows_last_id (&at);
         struct reservation booked;
         if (bytes_get_u32 (at.b + first.len + 4) > now + 1 || id_equal (&id, besides))
             continue;
         load (call, &id, &booked);
-        found = is_in (call, &booked, house, now);
+        if (is_in (call, &booked, &side->head, now))
+            guests[count++] = id;
         seen++;
         call->arena->used = mark;
     }
-    return found;
+    return count;
+}
+
+static bool house_has_guest (
+    struct service_call *call, const struct resource_side *side, uint64_t now, const struct id *besides)
+{
+    return resource_guests_list (call, side, now, besides, &(struct id){0}, 1) > 0;
 }
 
 static bool room_has_guest (
