@@ -343,6 +343,42 @@ static enum task_end tell_failing_feed (struct run *run, const struct maitred_ta
     return end;
 }
 
+/* By the contact of the booking or order. False: the cluster did not answer. */
+static bool find_payer (struct run *run, const struct maitred_payment *payment, struct reader *reader)
+{
+    struct maitred_reserve_get_reply *booked = NULL;
+    struct maitred_order_get_reply *ordered = NULL;
+    bool good;
+    if (payment->kind == MAITRED_BILL_KIND_RESERVATION) {
+        struct maitred_reserve_get_request request = {.reservation = payment->about};
+        good = maitred_reserve_get (run->client, &request, NULL, &booked) == MAITRE_OK &&
+               (booked->reservation.imported || find_reader (run, &payment->customer, booked->reservation.contact,
+                                                    booked->reservation.email, reader));
+    } else if (payment->kind == MAITRED_BILL_KIND_ORDER) {
+        struct maitred_order_get_request request = {.order = payment->about};
+        good = maitred_order_get (run->client, &request, NULL, &ordered) == MAITRE_OK &&
+               find_reader (run, &payment->customer, ordered->order.contact, NULL, reader);
+    } else {
+        good = find_reader (run, &payment->customer, NULL, NULL, reader);
+    }
+    free (booked);
+    free (ordered);
+    return good;
+}
+
+static enum task_end tell_payer (
+    struct run *run, const struct maitred_task *task, const struct maitred_payment *payment, struct mail_about about)
+{
+    struct reader reader = {.to = ""};
+    const bool good = find_payer (run, payment, &reader) &&
+                      (!has_address (&reader) || look_up (run, &task->provider, &about.provider));
+    const enum task_end end = !good                   ? fail (run)
+                              : has_address (&reader) ? write_and_send (run, &reader, &about)
+                                                      : TASK_DONE;
+    free (about.provider);
+    return end;
+}
+
 static enum task_end tell_payment_alert (struct run *run, const struct maitred_task *task, enum mail_news news)
 {
     struct maitred_pay_get_request request = {.payment = task->about};
@@ -359,7 +395,9 @@ static enum task_end tell_payment_alert (struct run *run, const struct maitred_t
             .news = news, .receipt = receipts->receipts, .amount_minor = mail_alert_amount (&paid->payment, news)};
         maitre_id_format (&paid->payment.about, id);
         snprintf (page, sizeof page, "bookings/%s", id);
-        end = alert (run, task, about, paid->payment.kind == MAITRED_BILL_KIND_RESERVATION ? page : NULL);
+        end = news == MAIL_NOT_REFUNDED
+                  ? tell_payer (run, task, &paid->payment, about)
+                  : alert (run, task, about, paid->payment.kind == MAITRED_BILL_KIND_RESERVATION ? page : NULL);
     }
     free (receipts);
     free (paid);
@@ -414,51 +452,23 @@ static enum task_end tell_order (struct run *run, const struct maitred_task *tas
     return end;
 }
 
-/* By the contact of the booking or order. False: the cluster did not answer. */
-static bool find_payer (struct run *run, const struct maitred_payment *payment, struct reader *reader)
-{
-    struct maitred_reserve_get_reply *booked = NULL;
-    struct maitred_order_get_reply *ordered = NULL;
-    bool good;
-    if (payment->kind == MAITRED_BILL_KIND_RESERVATION) {
-        struct maitred_reserve_get_request request = {.reservation = payment->about};
-        good = maitred_reserve_get (run->client, &request, NULL, &booked) == MAITRE_OK &&
-               (booked->reservation.imported || find_reader (run, &payment->customer, booked->reservation.contact,
-                                                    booked->reservation.email, reader));
-    } else if (payment->kind == MAITRED_BILL_KIND_ORDER) {
-        struct maitred_order_get_request request = {.order = payment->about};
-        good = maitred_order_get (run->client, &request, NULL, &ordered) == MAITRE_OK &&
-               find_reader (run, &payment->customer, ordered->order.contact, NULL, reader);
-    } else {
-        good = find_reader (run, &payment->customer, NULL, NULL, reader);
-    }
-    free (booked);
-    free (ordered);
-    return good;
-}
-
 static enum task_end tell_receipt (struct run *run, const struct maitred_task *task, uint64_t number)
 {
     struct maitred_pay_get_request request = {.payment = task->about};
     struct maitred_pay_receipts_request list = {.about = task->about};
     struct maitred_pay_get_reply *paid = NULL;
     struct maitred_pay_receipts_reply *receipts = NULL;
-    struct mail_about about = {0};
-    struct reader reader = {.to = ""};
-    bool good = maitred_pay_get (run->client, &request, NULL, &paid) == MAITRE_OK &&
-                maitred_pay_receipts (run->client, &list, NULL, &receipts) == MAITRE_OK &&
-                find_payer (run, &paid->payment, &reader) &&
-                (!has_address (&reader) || look_up (run, &task->provider, &about.provider));
+    const bool good = maitred_pay_get (run->client, &request, NULL, &paid) == MAITRE_OK &&
+                      maitred_pay_receipts (run->client, &list, NULL, &receipts) == MAITRE_OK;
     enum task_end end = good ? TASK_DONE : fail (run);
-    for (size_t i = 0; good && has_address (&reader) && i < receipts->receipts_count; i++)
-        if ((uint32_t) receipts->receipts[i].number == number) { /* a task has the low 32 bits */
-            about.receipt = &receipts->receipts[i];
-            about.news = about.receipt->mistake  ? MAIL_MISTAKE
-                         : about.receipt->refund ? MAIL_REFUND_RECEIPT
-                                                 : MAIL_RECEIPT;
-            end = write_and_send (run, &reader, &about);
-        }
-    free (about.provider);
+    for (size_t i = 0; good && i < receipts->receipts_count; i++) {
+        const struct maitred_receipt *receipt = &receipts->receipts[i];
+        const enum mail_news news = receipt->mistake  ? MAIL_MISTAKE
+                                    : receipt->refund ? MAIL_REFUND_RECEIPT
+                                                      : MAIL_RECEIPT;
+        if ((uint32_t) receipt->number == number) /* a task has the low 32 bits */
+            end = tell_payer (run, task, &paid->payment, (struct mail_about){.news = news, .receipt = receipt});
+    }
     free (receipts);
     free (paid);
     return end;
@@ -541,7 +551,7 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
         return tell_conflicts (run, task);
     if (news == MAIL_FEED_FAILING)
         return tell_failing_feed (run, task);
-    if (mail_is_alert (news))
+    if (mail_is_alert (news) || news == MAIL_NOT_REFUNDED)
         return tell_payment_alert (run, task, news);
     if (task->data.len < MAIL_TASK_BYTES)
         return tell_reservation (run, task, news, 0);

@@ -110,6 +110,8 @@ void mail_hear (struct heard *heard)
     if (event->alert != 0)
         add (heard, &event->providers[0],
             event->alert == MAITRED_PAYMENT_ALERT_DISPUTED ? MAIL_DISPUTED : MAIL_REFUND_FAILED, 0);
+    if (event->alert == MAITRED_PAYMENT_ALERT_REFUND_FAILED)
+        add (heard, &event->providers[0], MAIL_NOT_REFUNDED, 0);
     if (news != MAIL_NONE && (!event->details_only || event->new_email || event->resend) &&
         !maitre_id_is_zero (&event->customer)) {
         size_t i = 0; /* a provider of this shard, if there is one, so that its owner sees the task */

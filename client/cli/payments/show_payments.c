@@ -366,11 +366,13 @@ static void print_receipt (struct directory *directory, const struct receipt *re
         const char *period = line->period == RECEIPT_PERIOD_NIGHT  ? " night"
                              : line->period == RECEIPT_PERIOD_DAY  ? " day"
                              : line->period == RECEIPT_PERIOD_HOUR ? " hour"
-                             : line->has_slot_minutes              ? " minute"
                                                                    : "";
-        const unsigned long long count = line->quantity * (line->has_slot_minutes ? line->slot_minutes : 1);
-        grid_addf (&grid, "%llu%s%s x %.*s%s", count, period, period[0] != '\0' && count != 1 ? "s" : "",
-            (int) line->name.len, (const char *) line->name.data, line->partial ? " (in part)" : "");
+        char slot[32] = "";
+        if (line->has_slot_minutes)
+            snprintf (slot, sizeof slot, ", %u min", (unsigned) line->slot_minutes);
+        grid_addf (&grid, "%llu%s%s x %.*s%s%s", (unsigned long long) line->quantity, period,
+            period[0] != '\0' && line->quantity != 1 ? "s" : "", (int) line->name.len, (const char *) line->name.data,
+            slot, line->partial ? " (in part)" : "");
         show_money (&grid, line->amount_minor, receipt->currency);
     }
     if (receipt->correction)

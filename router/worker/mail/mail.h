@@ -55,6 +55,7 @@ enum mail_news {
     MAIL_FEED_FAILING = 'F',  /* the same */
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
     MAIL_DISPUTED = 'D',
+    MAIL_NOT_REFUNDED = 'y',  /* the guest's side of MAIL_REFUND_FAILED */
     MAIL_DIGEST = 'G',        /* to the business; node/services/messaging/inbox/inbox_mail.c makes these two tasks */
     MAIL_MESSAGE = 'M',       /* to a guest */
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
@@ -379,6 +380,7 @@ enum mail_word {
     MAIL_WORD_CALENDARS_BUTTON,
     MAIL_WORD_REFUND_FAILED,
     MAIL_WORD_REFUND_FAILED_ADVICE,
+    MAIL_WORD_NOT_REFUNDED_ADVICE,
     MAIL_WORD_DISPUTED,
     MAIL_WORD_DISPUTED_ADVICE,
     MAIL_WORD_AMOUNT,

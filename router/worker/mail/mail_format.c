@@ -51,7 +51,7 @@ void mail_write_receipt_line (FILE *out, const char *language, const struct mait
         fprintf (out, "  %s, %llu %s", line->name, quantity,
             mail_word (language, MAIL_WORD_ONE_NIGHT + 2 * period + (quantity != 1)));
     else if (line->slot_minutes != 0)
-        fprintf (out, "  %s, %llu min", line->name, quantity * line->slot_minutes);
+        fprintf (out, "  %s, %llu x %u min", line->name, quantity, (unsigned) line->slot_minutes);
     else
         fprintf (out, "  %s x %llu", line->name, quantity);
     if (line->partial)

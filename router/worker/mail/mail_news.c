@@ -39,6 +39,8 @@ const char *mail_news_name (enum mail_news news)
         return "alert about a calendar's import";
     case MAIL_REFUND_FAILED:
         return "alert about a failed refund";
+    case MAIL_NOT_REFUNDED:
+        return "mail about a failed refund";
     case MAIL_DISPUTED:
         return "alert about a dispute";
     default:
@@ -212,7 +214,7 @@ uint64_t mail_alert_amount (const struct maitred_payment *payment, enum mail_new
 {
     const struct maitred_pay_step *step = payment->step;
     uint64_t sum = 0;
-    if (news == MAIL_REFUND_FAILED)
+    if (news != MAIL_DISPUTED)
         return step != NULL && step->result == MAITRED_PAY_RESULT_REFUSED ? step->amount_minor : 0;
     for (size_t i = 0; i < payment->reversals_count; i++)
         if (payment->reversals[i].kind == MAITRED_REVERSAL_KIND_DISPUTE && !payment->reversals[i].has_returned_ms)

@@ -17,6 +17,7 @@ enum mail_word mail_subject (const struct mail_about *about)
     case MAIL_FEED_FAILING:
         return MAIL_WORD_FEED_FAILING;
     case MAIL_REFUND_FAILED:
+    case MAIL_NOT_REFUNDED:
         return MAIL_WORD_REFUND_FAILED;
     case MAIL_DISPUTED:
         return MAIL_WORD_DISPUTED;

@@ -512,6 +512,14 @@ static void put_payment_alert (struct text *text, const struct mail_about *about
     put_link (text, about, body);
 }
 
+static void put_not_refunded (struct text *text, const struct mail_about *about)
+{
+    put_receipt_booking (text, about);
+    put_amount (text, MAIL_WORD_AMOUNT, about->amount_minor, about->receipt->currency);
+    put (text, "\r\n%s\r\n", word (text, MAIL_WORD_NOT_REFUNDED_ADVICE));
+    put_signature (text, about->provider->provider);
+}
+
 static void put_waiting (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
     mail_waiting_write (text->out, about);
@@ -573,6 +581,8 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         put_failing_feed (&text, about, body);
     else if (about->news == MAIL_DIGEST || about->news == MAIL_MESSAGE)
         put_waiting (&text, about, body);
+    else if (about->news == MAIL_NOT_REFUNDED)
+        put_not_refunded (&text, about);
     else if (mail_is_alert (about->news))
         put_payment_alert (&text, about, body);
     else

@@ -108,6 +108,8 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_REFUND_FAILED] = "eine Kartenerstattung ist fehlgeschlagen",
     [MAIL_WORD_REFUND_FAILED_ADVICE] =
         "Der Gast hat dieses Geld nicht erhalten. Wiederholen Sie die Erstattung oder zahlen Sie es anders zurück.",
+    [MAIL_WORD_NOT_REFUNDED_ADVICE] =
+        "Dieses Geld hat Ihre Karte nicht erreicht und steht Ihnen weiter zu. Bitte wenden Sie sich an den Betrieb.",
     [MAIL_WORD_DISPUTED] = "eine Kartenzahlung wird angefochten",
     [MAIL_WORD_DISPUTED_ADVICE] =
         "Die Bank hat dieses Geld zurückgebucht. Antworten Sie bei Stripe, bevor die Frist abläuft.",

@@ -100,6 +100,8 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_REFUND_FAILED] = "a card refund has failed",
     [MAIL_WORD_REFUND_FAILED_ADVICE] =
         "The guest has not received this money. Try the refund again, or repay the guest in another way.",
+    [MAIL_WORD_NOT_REFUNDED_ADVICE] =
+        "This money has not reached your card, and is still owed to you. Please ask the business for it.",
     [MAIL_WORD_DISPUTED] = "a card payment is disputed",
     [MAIL_WORD_DISPUTED_ADVICE] =
         "The cardholder's bank has taken this money back. Answer the dispute at Stripe before its deadline.",

@@ -104,6 +104,8 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_REFUND_FAILED] = "un reembolso con tarjeta ha fallado",
     [MAIL_WORD_REFUND_FAILED_ADVICE] =
         "El cliente no ha recibido este dinero. Repita el reembolso o devuélvaselo de otra forma.",
+    [MAIL_WORD_NOT_REFUNDED_ADVICE] =
+        "Este dinero no ha llegado a su tarjeta y se le sigue debiendo. Pídaselo al establecimiento.",
     [MAIL_WORD_DISPUTED] = "un pago con tarjeta está en disputa",
     [MAIL_WORD_DISPUTED_ADVICE] =
         "El banco ha retirado este dinero. Responda a la disputa en Stripe antes de que venza el plazo.",

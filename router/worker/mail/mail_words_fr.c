@@ -105,6 +105,8 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_REFUND_FAILED] = "un remboursement par carte a échoué",
     [MAIL_WORD_REFUND_FAILED_ADVICE] =
         "Le client n’a pas reçu cette somme. Relancez le remboursement ou remboursez-le autrement.",
+    [MAIL_WORD_NOT_REFUNDED_ADVICE] =
+        "Cette somme n’est pas arrivée sur votre carte et vous reste due. Veuillez la demander à l’établissement.",
     [MAIL_WORD_DISPUTED] = "un paiement par carte est contesté",
     [MAIL_WORD_DISPUTED_ADVICE] =
         "La banque a repris cette somme. Répondez à la contestation sur Stripe avant la date limite.",

@@ -1,6 +1,6 @@
 // The desk's guests: their registration, their rooms, their taxes, and who changed what.
 import assert from "node:assert/strict";
-import { api, checkPage, task } from "./browser.mjs";
+import { api, checkPage, task, visit } from "./browser.mjs";
 import { act, button, date, exported, field, hotel, link, row, stored, told } from "./desk_hotel.mjs";
 import { staffPage } from "./staff_bar.mjs";
 
@@ -18,6 +18,9 @@ task ("D1, D4: a payment is taken back, and the history says who changed what", 
   await button (page, "Take it back").click ();
   await region (page, "History").getByText ("Taken back: Payment £180.00").waitFor ();
   assert.equal ((await stored (booking)).due_minor, 18000);
+  const guest = await visit (`/bookings/${booking.id}`, { user: inn.user });
+  await guest.getByRole ("heading", { name: "Price and payment" }).waitFor ();
+  assert.equal (await guest.getByText ("Refunded").count (), 0);
   await button (page, "Change booking").click ();
   await field (page, "Agreed price per night").fill ("70");
   await button (page, "Change for £140.00").click ();

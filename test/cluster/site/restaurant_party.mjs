@@ -89,4 +89,6 @@ task ("S4: a hotel guest's dinner goes on the room's bill", async () => {
   await press (page, "Put £6.00 on the bill");
   await see (page, "the table is free");
   assert.deepEqual ([(await stored (stay)).due_minor, (await stored (party)).stage], [9600, "completed"]);
+  await page.goto (new URL (`/bookings/${stay.id}`, page.url ()).href);
+  await page.getByText (/Other bills charged to this booking\s*£6\.00\s*Total\s*£96\.00/).last ().waitFor ();
 });

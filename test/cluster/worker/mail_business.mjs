@@ -146,6 +146,7 @@ test ("a cancellation names its refund; a failed refund and a dispute are report
   await step (first.payment, 3, "refused");
   const failed = await mail (inn.email, "refund has failed");
   assert.match (failed.text, /Ann Daly[^]*Amount: EUR 90.00/);
+  assert.match ((await mail (first.email, "refund has failed")).text, /Amount: EUR 90.00[^]*still owed to you/);
   assert.deepEqual (failed.links, [`${site}/staff/${inn.id}/bookings/${first.reservation}`]);
   await ask ("pay.Reconcile", { payment: second.payment, version: second.version, kind: "dispute", reference: "du_1", amount_minor: 4000 });
   assert.match ((await mail (inn.email, "disputed")).text, /Amount: EUR 40.00[^]*deadline/);

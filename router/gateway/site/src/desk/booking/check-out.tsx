@@ -78,7 +78,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const folio = useQuery(async () => (seesMoney ? readBill(id, provider.id) : undefined), [id]);
   const dropped = (seesMoney && booking.check_out?.saved_tax_minor) || 0;
   const due = seesMoney ? (booking.check_out?.due_minor ?? folio.data?.bill.due_minor ?? booking.due_minor ?? 0) : 0;
-  const total = booking.check_out?.total_minor ?? owedTotal(booking);
+  const total = (booking.check_out?.total_minor ?? owedTotal(booking)) + (folio.data?.bill.debt_minor ?? 0);
   const day = today(provider.zone);
   const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
   const checkOut = async () => {

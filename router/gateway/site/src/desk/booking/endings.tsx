@@ -18,15 +18,17 @@ import { currentQuote, refundText } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 import { useReason } from "./answer";
 
-/** The only item, if it is let by the day and can be booked without an approval. */
+/** The only item, if it is let by the day. */
 function bookableDay({ own, offers }: Booking) {
   const { offer = "", from = "", to = "" } = own[0] ?? {};
   const { kind, policy } = offers[offer] ?? {};
-  return own.length === 1 && isDay(from) && kind !== "room" && !policy?.approval ? { offer, from, to } : undefined;
+  return own.length === 1 && isDay(from) && kind !== "room"
+    ? { offer, from, to, isInstant: !policy?.approval }
+    : undefined;
 }
 
 export function Cancel({ booking, onClose }: TaskProps) {
-  const { id: provider, zone } = useProvider();
+  const { id: provider, zone, kind } = useProvider();
   const { id, currency, fee_minor: earlier = 0 } = booking;
   const [waive, setWaive] = useState(false);
   const [waiveEarlier, setWaiveEarlier] = useState(true);
@@ -43,7 +45,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
   const fee = quote?.fee_minor ?? 0;
   const due = Math.max((quote?.due_minor ?? 0) - (waivesEarlier ? earlier : 0), 0);
   const day = mayWithdraw && !isGuestsWish ? bookableDay(booking) : undefined;
-  const [closesDay, setClosesDay] = useState(true);
+  const [closesDay, setClosesDay] = useState(bookableDay(booking)?.isInstant ?? false);
   const cancel = async () => {
     const { version } = waivesEarlier
       ? await write("post", "/v1/reservations/{id}/waive-fee", { id }, { provider, version: booking.version })
@@ -59,7 +61,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
     onClose();
     if (!day || !closesDay) return;
     const period = { starts_at: timeAt(day.from, "00:00", zone), ends_at: timeAt(day.to, "00:00", zone) };
-    const closure = { ...period, offers: [day.offer], only_if_empty: true };
+    const closure = { ...period, offers: kind === "band" ? undefined : [day.offer], only_if_empty: true };
     await write("post", "/v1/providers/{provider}/closures", { provider }, closure).catch(() =>
       toast(t("The booking is cancelled, but its day is still on sale. Close it in the diary."), { danger: true }),
     );

@@ -10,7 +10,7 @@ import { ActionButton } from "@/ui/action";
 import { paidOf, payAfterApprovalText, payLaterText, type Bill } from "../payment/bills";
 import { PaidAmounts, PayBills, PayTogether } from "../payment/pay";
 import { allItems, providerOf, providersOf, type Expanded } from "../shared/items";
-import { Amount, PriceLines } from "../shared/price-lines";
+import { Amount, debtLabel, PriceLines } from "../shared/price-lines";
 import { needsAcceptance, stageOf } from "./stage";
 
 interface Props {
@@ -63,6 +63,7 @@ export function Payment({ booking, expanded, bills, main }: Props & { main: bool
   const everyone = providersOf([...items, ...(booking.withdrawn ?? [])], expanded);
   const names = bills.length > 1 ? Object.fromEntries(everyone.map(({ id, name }) => [id, name])) : undefined;
   const paid = bills.reduce((sum, bill) => sum + paidOf(bill), 0);
+  const debt = bills.reduce((sum, bill) => sum + (bill.debt_minor ?? 0), 0);
   const hasPayments = bills.some(bill => bill.payments.length > 0);
   const isOver = state !== "held" && state !== "confirmed";
   const waitsForApproval = booking.pay_later && stageOf(booking) === "requested";
@@ -75,7 +76,8 @@ export function Payment({ booking, expanded, bills, main }: Props & { main: bool
           offers={expanded.offers}
           zone={providers[0]?.zone}
           lines={lines}
-          total={total}
+          debt={debt}
+          total={total + debt}
           currency={currency}
         />
       )}
@@ -87,6 +89,11 @@ export function Payment({ booking, expanded, bills, main }: Props & { main: bool
               <Amount label={line.name} amount={money(line.amount_minor, currency)} />
             </dl>
           ))}
+      {isOver && debt > 0 && (
+        <dl>
+          <Amount label={debtLabel()} amount={money(debt, currency)} />
+        </dl>
+      )}
       {fee > 0 && (
         <dl>
           <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />

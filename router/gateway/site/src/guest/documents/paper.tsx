@@ -72,7 +72,7 @@ const Paper = ({ title, facts, children }: { title: string; facts: string; child
 const referenceText = (reference?: string) => reference && `${t("Reference")} ${reference}`;
 
 function lineText({ name, quantity: count, period, slot_minutes }: Schemas["ReceiptLine"]) {
-  if (slot_minutes) return `${name}, ${t("{minutes} min", { minutes: count * slot_minutes })}`;
+  if (slot_minutes) return `${name}, ${count} × ${t("{minutes} min", { minutes: slot_minutes })}`;
   if (!period) return countedName(name, count);
   const lengths = {
     night: t("{count, plural, one {# night} other {# nights}}", { count }),

@@ -4,7 +4,7 @@ import { isEmbedded } from "@/app/embedded";
 import { daysBetween } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import type { Bill } from "../payment/bills";
+import { hasFailedRefund, refundedOf, type Bill } from "../payment/bills";
 import { useProviderNames } from "../shared/expand";
 import {
   allItems,
@@ -31,7 +31,7 @@ type Answer = Schemas["ProviderAnswer"];
 function headline(
   { kind, asked_minor = 0, total_minor = 0 }: Answer,
   name: string | undefined,
-  { currency, replaces }: Reservation,
+  { currency, replaces, providers, withdrawn }: Reservation,
 ) {
   const prices = { price: money(total_minor, currency), asked: money(asked_minor, currency) };
   return {
@@ -41,16 +41,19 @@ function headline(
     // A desk that moves the booking itself also leaves the request.
     withdrew: replaces
       ? t("{name} is no longer part of this request.", { name })
-      : t("{name} has withdrawn.", { name }),
+      : providers || withdrawn
+        ? t("{name} has withdrawn.", { name })
+        : t("{name} has cancelled your booking.", { name }),
   }[kind];
 }
 
 function refundText(bills: Bill[], currency: string): string {
-  const refund = bills
-    .flatMap(bill => [bill.refunding_minor ?? 0, ...bill.payments.map(payment => payment.refunded_minor)])
-    .reduce((sum, amount) => sum + amount, 0);
-  if (refund > 0) return t("{amount} is refunded to you.", { amount: money(refund, currency) });
   const sum = (amountOf: (bill: Bill) => number) => bills.reduce((total, bill) => total + amountOf(bill), 0);
+  const pending = sum(bill => bill.refunding_minor ?? 0);
+  const refund = pending + sum(refundedOf);
+  if (bills.some(hasFailedRefund))
+    return t("{amount} is still owed to you, because a refund has failed.", { amount: money(pending, currency) });
+  if (refund > 0) return t("{amount} is refunded to you.", { amount: money(refund, currency) });
   const [paid, owed] = [sum(bill => bill.paid_minor), sum(bill => bill.owed_minor)];
   return paid > 0 || owed > 0
     ? t("This business charges you {owed}, and you have paid it {paid}.", {

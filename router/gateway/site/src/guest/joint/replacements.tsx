@@ -106,7 +106,7 @@ function FreeOnDay(props: Props & { day: string }) {
   }, []);
   return (
     <div class="stack no-print">
-      <h3>{t("Free on {day}", { day: formatDay(day) })}</h3>
+      {pages.data?.length !== 0 && <h3>{t("Free on {day}", { day: formatDay(day) })}</h3>}
       {booking.stage === "held" && <p>{t("To add one of these to this booking, first confirm what remains.")}</p>}
       <ErrorMessage error={picked.error} />
       <PagedList

@@ -13,6 +13,17 @@ export const isUnderWay = ({ state }: Payment) => state === "created" || state =
 
 export const paidOf = (bill: Bill) => bill.paid_minor + bill.authorized_minor - (bill.refunding_minor ?? 0);
 
+/** What has really gone back to the guest: neither a payment that was entered by mistake, nor money that has moved. */
+export const refundedOf = ({ payments }: Bill) =>
+  payments
+    .map(({ reversed_at, debt_minor = 0, refunded_minor, moved_minor = 0 }) =>
+      Math.max((reversed_at ? debt_minor : refunded_minor) - moved_minor, 0),
+    )
+    .reduce((sum, amount) => sum + amount, 0);
+
+export const hasFailedRefund = ({ payments }: Bill) =>
+  payments.some(({ step }) => step?.kind === "refund" && step.result === "refused");
+
 /** Without what a payer with a separate invoice owes. */
 export const guestsDue = ({ due_minor = 0, separate_due_minor = 0 }: Bill) => due_minor - separate_due_minor;
 

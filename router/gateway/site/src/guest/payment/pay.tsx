@@ -14,7 +14,7 @@ import { confirm } from "@/ui/dialog";
 import { RadioGroup } from "@/ui/fields";
 import { Loaded, Loading } from "@/ui/page";
 import { dotted } from "../shared/items";
-import { guestsDue, isUnderWay, useBills, type Bill, type Payment } from "./bills";
+import { guestsDue, isUnderWay, useBills, hasFailedRefund, refundedOf, type Bill, type Payment } from "./bills";
 
 interface Options {
   /** The booking or order goes ahead only once it is paid. */
@@ -247,7 +247,7 @@ const authorisedLabel = (payments: Bill["payments"]) =>
 const wasAuthorised = ({ steps }: Payment) =>
   steps.some(({ kind, result }) => kind === "authorize" && result === "done");
 
-const refundedOf = ({ payments }: Bill) => payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
+const movedOf = ({ payments }: Bill) => payments.reduce((sum, { moved_minor = 0 }) => sum + moved_minor, 0);
 
 export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
   const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
@@ -256,6 +256,7 @@ export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
     [dotted(name, authorisedLabel(bill.payments)), authorised],
     [t("Refund pending"), bill.refunding_minor ?? 0],
     [t("Refunded"), refundedOf(bill)],
+    [t("Deducted from another bill"), movedOf(bill)],
     [t("Invoiced separately"), bill.separate_due_minor ?? 0],
   ];
   return (
@@ -268,7 +269,7 @@ export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
             <strong>{money(amount, currency)}</strong>
           </p>
         ))}
-      {bill.payments.some(({ step }) => step?.kind === "refund" && step.result === "refused") && (
+      {hasFailedRefund(bill) && (
         <p class="notice warning">{t("The refund to your card has failed. Please ask the business for it.")}</p>
       )}
     </>

@@ -38,15 +38,18 @@ function joinDiscounts(lines: Line[]): Line[] {
   return [...lines.filter(line => line.kind !== "discount"), ...joined];
 }
 
+export const debtLabel = () => t("Other bills charged to this booking");
+
 export function PriceLines(props: {
   lines: Line[];
+  debt?: number;
   total: number;
   tax?: number;
   zone: string | undefined;
   offers: Expanded["offers"];
   currency: string;
 }) {
-  const { total, tax = 0, currency } = props;
+  const { total, debt = 0, tax = 0, currency } = props;
   // A party's deposit is on the first slot of its table, and the other slots cost nothing.
   const hasDeposit = props.lines.some(line => line.party_minor);
   const lines = joinDiscounts(props.lines.filter(line => !line.voided_at && !(hasDeposit && line.amount_minor === 0)));
@@ -59,6 +62,7 @@ export function PriceLines(props: {
           amount={money(line.amount_minor, currency)}
         />
       ))}
+      {debt > 0 && <Amount label={debtLabel()} amount={money(debt, currency)} />}
       <Amount total label={t("Total")} amount={money(total, currency)} />
       {tax > 0 && <Amount label={t("Including VAT")} amount={money(tax, currency)} />}
     </dl>
