@@ -236,14 +236,17 @@ static enum placement_verdict foresee (
     if (verdict != PLACEMENT_FINE)
         return verdict;
     forecast->possible = !begins || !current || moves_are_possible (membership, &record, forecast->text);
-    const bool regroups = begins && record.has_groups; /* in further steps, which need room too */
-    if (regroups && !placement_resize_foresee (&record, core->config.shards, &core->arena))
-        return PLACEMENT_NO_MEMORY;
-    forecast->fits = !begins || moves_have_room (membership, &record, forecast->text);
     if (!placement_removal (&record, request->node, core->config.shards, &core->arena, reply))
         return PLACEMENT_NO_MEMORY;
-    if (regroups)
-        reply->moves = placement_resize_foreseen_moves (&record, core->config.shards);
+    if (begins && record.has_groups) { /* further steps even them out, and need room too */
+        if (!placement_resize_foresee (&record, core->config.shards, &core->arena))
+            return PLACEMENT_NO_MEMORY;
+        const uint32_t all = placement_resize_foreseen_moves (&record, core->config.shards);
+        reply->has_later_moves = true;
+        reply->later_moves = all > reply->moves ? all - reply->moves : 0;
+        reply->has_stopping_pairs = survives_pairs (membership, &record, &reply->stopping_pairs);
+    }
+    forecast->fits = !begins || moves_have_room (membership, &record, forecast->text);
     reply->has_ends_zone_protection = reply->ends_zone_protection = current && survives_zone_ends (membership, &record);
     return PLACEMENT_FINE;
 }

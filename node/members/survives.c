@@ -170,6 +170,12 @@ static struct votes votes_after (const struct placement *after, uint32_t shard_c
     return votes;
 }
 
+static bool stays (const struct node_config *config, const struct placement *after, uint32_t node)
+{
+    return !config->nodes.nodes[node - 1].left &&
+           (after == NULL || placement_member_state (after, node) < STANDING_LEAVING);
+}
+
 bool survives_pairs (const struct membership *membership, const struct placement *after, struct stopping_pairs *result)
 {
     const struct node_config *config = &membership->core->config;
@@ -187,7 +193,7 @@ bool survives_pairs (const struct membership *membership, const struct placement
     *result = (struct stopping_pairs){0};
     for (uint32_t a = 1; a <= config->nodes.node_count; a++)
         for (uint32_t b = 1; b < a; b++)
-            if (!config->nodes.nodes[a - 1].left && !config->nodes.nodes[b - 1].left) {
+            if (stays (config, after, a) && stays (config, after, b)) {
                 result->pairs++;
                 result->stopping += alone[a] || alone[b] || (together[a][b / 8] >> b % 8 & 1) != 0;
             }

@@ -26,6 +26,7 @@ first_of_group() { maitre cluster members --json | jq "[.nodes[] | select(.group
   status_has '.stopping_pairs == {stopping: 6, pairs: 15}'
   matches '*double failures: 40 % stop a shard (6 of 15 pairs of nodes)*' "$(maitre cluster status)"
   matches '*Groups: \[1-3\] \[4-6\]*' "$(maitre top --once)"
+  matches '*more then move to even out*afterwards: 100 % stop a shard (10 of 10 pairs*' "$(maitre node remove 1 --dry-run)"
   load_begin 2
   first=$(first_of_group 1) second=$(first_of_group 2)
   cluster kill "$first"

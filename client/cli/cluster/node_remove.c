@@ -7,6 +7,7 @@
 
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/cluster/cluster.h"
+#include "client/cli/cluster/cluster_health.h"
 #include "client/cli/cluster/node_moves.h"
 #include "client/cli/connection/connection.h"
 #include "client/formats/text.h"
@@ -173,6 +174,11 @@ static void say_forecast (const struct remove_node_reply *reply)
     fclose (text);
     text_print_line (stdout, line);
     free (line);
+    if (reply->later_moves > 0)
+        printf ("%u more then move to even out the groups\n", (unsigned) reply->later_moves);
+    if (reply->has_stopping_pairs)
+        printf ("double failures afterwards: %s\n", cluster_health_write_pairs (reply->stopping_pairs.stopping,
+                                                        reply->stopping_pairs.pairs, (char[CLUSTER_PAIRS_BYTES]){0}));
     if (reply->ends_zone_protection)
         puts (NODE_MOVES_ZONE_WARNING);
 }
@@ -183,9 +189,10 @@ static int finish_remove (const struct watch *watch, const struct remove_node_re
         json_t *takers = json_array ();
         for (size_t i = 0; i < reply->takers_count; i++)
             json_array_append_new (takers, json_integer ((json_int_t) reply->takers[i]));
-        cli_print_json (json_pack ("{s:I, s:I, s:I, s:o, s:b, s:o*}", "node", (json_int_t) watch->node, "moves",
+        cli_print_json (json_pack ("{s:I, s:I, s:I, s:o, s:b, s:o*, s:o*}", "node", (json_int_t) watch->node, "moves",
             (json_int_t) reply->moves, "bytes", (json_int_t) reply->bytes, "takers", takers, "over", over (watch),
-            "ends_zone_protection", reply->ends_zone_protection ? json_true () : NULL));
+            "ends_zone_protection", reply->ends_zone_protection ? json_true () : NULL, "later_moves",
+            reply->has_later_moves ? json_integer ((json_int_t) reply->later_moves) : NULL));
     } else if (over (watch))
         printf ("node %u has left: nothing is missing without its data folder\n", (unsigned) watch->node);
     return CLI_OK;
