@@ -116,6 +116,9 @@ export function Transfer({
             onChange={setOther}
           />
         )}
+        {text.trim().length > 2 && query.data && found.length === 0 && (
+          <p class="muted">{t("No booking of this business matches. Money cannot move to another business.")}</p>
+        )}
         {found.length > MATCHES_MAX && <small>{t("More bookings match. Type the reference.")}</small>}
         <ErrorMessage error={query.error} />
         <MoneyField

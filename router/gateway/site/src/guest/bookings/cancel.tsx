@@ -54,6 +54,9 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
                 {earlier > 0 && <Amount label={t("Fees for earlier changes")} amount={money(earlier, currency)} />}
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
               </dl>
+              {booking.providers && fee > 0 && quote.due_minor === undefined && (
+                <p>{t("Each business keeps its own fee, so one may refund you while you still owe another.")}</p>
+              )}
               {refund && <strong>{refund}</strong>}
               {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
             </Form>

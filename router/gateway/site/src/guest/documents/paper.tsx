@@ -94,7 +94,7 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
   return (
     <Paper
       title={
-        receipt.refund && (receipt.mistake || receipt.correction)
+        receipt.refund && (receipt.mistake || receipt.correction || receipt.moved)
           ? t("Receipt correction {number}", { number })
           : receipt.refund
             ? t("Refund receipt {number}", { number })
@@ -109,7 +109,15 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
       <dl class="stack tight">
         <Amount
           total
-          label={receipt.mistake ? t("Entered by mistake") : receipt.refund ? t("Refunded") : t("Paid")}
+          label={
+            receipt.mistake
+              ? t("Entered by mistake")
+              : !receipt.refund
+                ? t("Paid")
+                : receipt.moved
+                  ? t("Moved between bookings")
+                  : t("Refunded")
+          }
           amount={money(receipt.amount_minor, currency)}
         />
         {receipt.taxes.map(({ tax_rate, tax_minor }) => (
@@ -119,7 +127,7 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
             amount={money(tax_minor, currency)}
           />
         ))}
-        {!receipt.correction && (
+        {!receipt.correction && !(receipt.moved && receipt.refund) && (
           <Amount
             label={t("Payment method")}
             amount={

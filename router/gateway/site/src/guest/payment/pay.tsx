@@ -256,6 +256,7 @@ export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
     [dotted(name, authorisedLabel(bill.payments)), authorised],
     [t("Refund pending"), bill.refunding_minor ?? 0],
     [t("Refunded"), refundedOf(bill)],
+    [t("Taken off the price"), bill.given_minor],
     [t("Deducted from another bill"), movedOf(bill)],
     [t("Invoiced separately"), bill.separate_due_minor ?? 0],
   ];
