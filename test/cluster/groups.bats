@@ -46,6 +46,7 @@ first_of_group() { maitre cluster members --json | jq "[.nodes[] | select(.group
 }
 
 @test "the scenario with groups passes in the simulator, and fails without them" {
+  cd "$BATS_TEST_TMPDIR"
   maitre chaos run "$ROOT/client/chaos/scenarios/groups.chaos" --simulate
   sed 's/, in groups$//' "$ROOT/client/chaos/scenarios/groups.chaos" >"$BATS_TEST_TMPDIR/ring.chaos"
   run -9 maitre chaos run "$BATS_TEST_TMPDIR/ring.chaos" --simulate

@@ -7,12 +7,12 @@ load helpers
 packaged() { BIN=$PACKAGED "$@"; }
 
 setup_file() {
-  local package root=$BATS_FILE_TMPDIR/root
+  local package unpacked=$BATS_FILE_TMPDIR/unpacked
   ! sanitized || skip "the packages have no sanitizers"
   "$ROOT/scripts/optimise" --packages --bin "$BIN/optimised" >"$BATS_FILE_TMPDIR/optimise.log" 2>&1 3>&- ||
     { tail -n 20 "$BATS_FILE_TMPDIR/optimise.log"; return 1; }
-  for package in "$BIN"/optimised/packages/*.deb; do dpkg-deb -x "$package" "$root" || return 1; done
-  export PACKAGED=$root/usr/bin
+  for package in "$BIN"/optimised/packages/*.deb; do dpkg-deb -x "$package" "$unpacked" || return 1; done
+  export PACKAGED=$unpacked/usr/bin
   packaged cluster_new 3 --gateway --faults || return 1
   npm_tools "$BIN" 3>&- || return 1
   eval "$(packaged cluster env)"
