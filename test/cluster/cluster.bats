@@ -82,6 +82,7 @@ status_row() { cluster status | awk -v n="$1" '$1 == n'; }
   same "" "$(grep -E '.{81}' <<<"$output")" "long lines"
   same offer "$(ask fields.0.name methods reserve_item)"
   same true "$(ask request_fields.0.required methods reserve.Get)"
+  same order.Quote "$(ask methods.0.name methods order)"
   run -2 maitre methods reserve.Nothing
 }
 

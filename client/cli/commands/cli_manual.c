@@ -54,7 +54,7 @@ int cli_manual (struct cli *cli)
     free (usage);
     for (size_t i = 0; i < cli_commands_count; i++) {
         char *words[4] = {(char *) (uintptr_t) cli_commands[i].name};
-        if (cli_commands[i].run == NULL)
+        if (cli_commands[i].run == NULL || cli_commands[i].run == cli_methods)
             continue;
         print_help ("SH", 1, words);
         for (size_t k = 0; k < verbs_count; k++) {

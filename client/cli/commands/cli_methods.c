@@ -19,11 +19,18 @@ static json_t *method_json (const struct method *method)
         method->route_path);
 }
 
-static int list_methods (const struct cli *cli)
+static bool is_of_service (const struct method *method, const char *service)
+{
+    return strncasecmp (method->name, service, strlen (service)) == 0 && method->name[strlen (service)] == '.';
+}
+
+/* `service` may be NULL for all. */
+static int list_methods (const struct cli *cli, const char *service)
 {
     json_t *rows = json_array ();
     for (size_t i = 0; i < METHOD_COUNT; i++)
-        json_array_append_new (rows, method_json (&methods[i]));
+        if (service == NULL || is_of_service (&methods[i], service))
+            json_array_append_new (rows, method_json (&methods[i]));
     json_t *object = json_pack ("{s:o}", "methods", rows);
     if (cli->json) {
         cli_print_json (object);
@@ -140,15 +147,17 @@ static const struct codec_type *find_type (const struct codec_type *type, const 
 
 int cli_methods (struct cli *cli)
 {
-    if (cli->help || cli->argc > 1) {
-        fputs ("maitre methods       list the methods for maitre call\n"
-               "maitre methods NAME  describe the fields of a method, or of a message in one\n\n"
-               "Example: maitre methods reserve.Create\n",
-            cli->help ? stdout : stderr);
-        return cli->help ? CLI_OK : CLI_USAGE;
-    }
-    if (cli->argc == 0)
-        return list_methods (cli);
+    if (cli->help && !cli->json)
+        puts ("maitre methods [SERVICE]  list the methods for maitre call\n"
+              "maitre methods NAME       describe the fields of a method or a message\n\n"
+              "Example: maitre methods reserve.Create\n");
+    if (cli->help || cli->argc == 0)
+        return list_methods (cli, NULL);
+    if (cli->argc > 1)
+        return cli_complain (CLI_USAGE, "maitre methods takes one name; see maitre methods --help");
+    for (const struct method *method = methods; method < methods + METHOD_COUNT; method++)
+        if (is_of_service (method, cli->argv[0]))
+            return list_methods (cli, cli->argv[0]);
     for (const struct method *method = methods; method < methods + METHOD_COUNT; method++) {
         if (strcasecmp (method->name, cli->argv[0]) == 0)
             return describe_method (cli, method);
@@ -157,5 +166,5 @@ int cli_methods (struct cli *cli)
         if (type != NULL)
             return describe_type (cli, type);
     }
-    return cli_complain (CLI_USAGE, "there is no method or message %s; see maitre methods", cli->argv[0]);
+    return cli_complain (CLI_USAGE, "there is no service, method or message %s; see maitre methods", cli->argv[0]);
 }
