@@ -86,7 +86,8 @@ struct node_config {
     bool faults;
     bool strong_passwords;
     char version[40];
-    uint64_t newest_version; /* the newest cluster version that it runs; only the simulator lowers it */
+    const char *start_command; /* starts a node like this one, if its number is appended; static, or NULL */
+    uint64_t newest_version;   /* the newest cluster version that it runs; only the simulator lowers it */
 };
 
 struct node_config_error {

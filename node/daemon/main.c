@@ -129,6 +129,17 @@ static uint32_t read_election_timeout (const char *text)
     return 0;
 }
 
+/* The systemd unit and scripts/cluster identify themselves, so that the status can advise the right command. */
+static const char *start_command (void)
+{
+    const char *starter = getenv ("MAITRED_STARTED_BY");
+    if (starter == NULL)
+        return NULL;
+    if (strcmp (starter, "systemd") == 0)
+        return "systemctl start maitred@";
+    return strcmp (starter, "scripts/cluster") == 0 ? "scripts/cluster start " : NULL;
+}
+
 static int load_and_run (const char *path, bool check_only, uint32_t election_timeout_ms)
 {
     static struct node_config config; /* large */
@@ -139,6 +150,7 @@ static int load_and_run (const char *path, bool check_only, uint32_t election_ti
     }
     if (election_timeout_ms != 0)
         config.election_timeout_ms = election_timeout_ms;
+    config.start_command = start_command ();
     event_log_setup (config.log_level, config.node);
     if (check_only) {
         printf ("%s: node %u of %u, %u shards, CURVE %s\n", path, config.node, config.nodes.node_count, config.shards,

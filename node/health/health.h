@@ -79,6 +79,7 @@ struct health_facts {
     uint64_t backup_age_ms_max;     /* 0: the age of the backup is not checked */
     uint32_t silent_gateways;
     char silent_gateway[HEALTH_MACHINE_BYTES]; /* the address of one of them */
+    const char *start_command;                 /* starts a node, if its number is appended; NULL if it is not known */
     bool has_caller_clock;
     int64_t caller_ahead_ms; /* as clock_ahead_ms */
 };

@@ -5,6 +5,7 @@
 #include "node/health/health.h"
 
 #define DURATION_BYTES 32
+#define START_BYTES 48
 #define SUBJECT_BYTES (HEALTH_MACHINE_BYTES + 24)
 
 static const struct {
@@ -56,8 +57,9 @@ static const struct {
     [HEALTH_CALLER_CLOCK_WRONG] = {"caller_clock_wrong",
         "Check the time here with timedatectl. If it is right, correct the clocks of the nodes."},
     [HEALTH_WORKER_DOWN] = {"worker_down",
-        "Start it with \"systemctl start maitre-worker\", and read \"journalctl -u maitre-worker\". If you no longer "
-        "want a worker, run \"maitre work retire\"."},
+        "Start maitre-worker again and read its log (with the packages: \"systemctl start maitre-worker\", "
+        "\"journalctl "
+        "-u maitre-worker\"). If you no longer want a worker, run \"maitre work retire\"."},
     [HEALTH_ARCHIVE_STOPPED] = {"archive_stopped",
         "On the machine that takes the backups, read \"journalctl -u maitre-archive\", and start that unit or \"maitre "
         "snapshot archive\" again. If the machine is lost, run \"maitred setup --backups DIR\" on another one. Until "
@@ -83,8 +85,8 @@ static const struct {
     [HEALTH_TASKS_ABANDONED] = {"tasks_abandoned",
         "\"maitre work list --dead\" shows why. Repair the cause, then retry or drop them with \"maitre work retry\"."},
     [HEALTH_GATEWAY_DOWN] = {"gateway_down",
-        "Run \"systemctl start maitre-gateway\" on that machine, and read \"journalctl -u maitre-gateway\". A gateway "
-        "that stays away is forgotten after an hour."},
+        "Start maitre-gateway on that machine and read its log (with the packages: \"systemctl start maitre-gateway\", "
+        "\"journalctl -u maitre-gateway\"). A gateway that stays away is forgotten after an hour."},
     [HEALTH_LINK_BROKEN] = {"link_broken", "Check the firewalls and routes between these machines, in both directions. "
                                            "Keep the other nodes running meanwhile."},
     [HEALTH_NETWORK_SLOW] = {"network_slow",
@@ -145,6 +147,9 @@ static void describe_node_down (
                         : node->presence == HEALTH_WRONG_FOLDER ? "runs with another data folder than before"
                         : node->presence == HEALTH_STOPPED      ? "was shut down"
                                                                 : "does not answer";
+    char start[START_BYTES] = "Start maitred";
+    if (facts->start_command != NULL)
+        snprintf (start, sizeof start, "Run \"%s%u\"", facts->start_command, node->node);
     snprintf (text->message, sizeof text->message, "Node %s %s.", subject, state);
     if (node->leaving && facts->leaderless == 0)
         snprintf (advice, size, "It is being removed, and this problem ends with that. Keep the other nodes running.");
@@ -155,16 +160,15 @@ static void describe_node_down (
             node->node, node->node);
     else if (node->awaited)
         snprintf (advice, size,
-            "The cluster is waiting for it. Start it with an empty data folder (\"maitred setup\" or \"systemctl start "
-            "maitred@%u\"), or join the machine that was invited in its place.",
-            node->node);
+            "The cluster is waiting for it. Start it with an empty data folder, or join the machine that was invited "
+            "in "
+            "its place. %s on that machine, or \"maitred setup\" if you installed it with that.",
+            start);
     else if (node->presence == HEALTH_WRONG_FOLDER)
         snprintf (
             advice, size, "Put the right folder back. If it is lost, run \"maitre node replace %u\".", node->node);
     else
-        snprintf (advice, size,
-            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s.",
-            node->node,
+        snprintf (advice, size, "%s on that machine. If the node is running, check the network. If %s.", start,
             facts->leaderless > 0 && facts->writes_wait && facts->may_recover
                 ? "the machines are gone, see client/manual/operators/recovery.md"
             : facts->leaderless == 0 || is_majority_alive (facts)

@@ -250,6 +250,7 @@ static void collect (const struct upkeep *upkeep, struct health_facts *facts)
     facts->worker_missed_ms =
         watch->worker_missed_since_ms == 0 ? 0 : watch->activity_ms - watch->worker_missed_since_ms;
     facts->backup_age_ms_max = (uint64_t) core->config.limits.backup_age_hours * 3600000;
+    facts->start_command = core->config.start_command;
     facts->has_caller_clock = false;
     gateways_fill_facts (&watch->gateways, core->now_ms, facts);
     if (core->down) /* no report gets through */

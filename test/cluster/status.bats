@@ -191,3 +191,13 @@ start_worker() {
   matches "*:$((PORT + 21)) (down)*The gateway at *:$((PORT + 21)) has stopped reporting*" "$(status_text --node 1)"
   status_has '.gateways | length == 1' --node 1
 }
+
+@test "the advice for a dead node fits how the nodes were started" {
+  cluster stop 1
+  cluster start 1
+  cluster kill 2
+  until_true 20 has_problem node_down error 2 --node 1
+  matches '*Run "scripts/cluster start 2" on that machine*' "$(status_text --node 1)"
+  cluster start 2
+  until_true 20 sound
+}

@@ -74,6 +74,7 @@ static void test_health__nothing_that_a_dead_node_once_reported_counts (void **s
     facts.nodes[1].clock_ahead_ms = HOUR_MS;
     facts.nodes[1].condition = (struct node_condition){.faults = 255, .lagging_node = 1, .log_time_ahead_ms = HOUR_MS};
     facts.nodes[2].condition.lagging_node = 2;
+    facts.start_command = "systemctl start maitred@";
     assert_string_equal (diagnosis (), "error node_down 2");
     assert_non_null (strstr (text.advice, "systemctl start maitred@2"));
     facts.nodes[1] = (struct health_node){.node = 2};
@@ -85,6 +86,9 @@ static void test_health__the_advice_for_a_missing_node_is_the_next_step (void **
 {
     (void) state;
     cluster_of (3);
+    facts.nodes[1].presence = HEALTH_STOPPED;
+    assert_string_equal (diagnosis (), "error node_down 2");
+    assert_non_null (strstr (text.advice, "Start maitred on that machine"));
     facts.nodes[1].presence = HEALTH_WRONG_FOLDER;
     assert_string_equal (diagnosis (), "error node_down 2");
     assert_non_null (strstr (text.advice, "maitre node replace 2"));

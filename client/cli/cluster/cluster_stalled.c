@@ -63,7 +63,8 @@ void cluster_stalled_print (const json_t *status)
         text_print_line (stdout, line);
     }
     if (json_array_size (rows) > 0)
-        puts ("Nothing is lost, and other shards are not affected. On each of these nodes, run\n"
+        puts ("Nothing is lost, and other shards are not affected. Restart each of these nodes.\n"
+              "With the packages, run\n"
               "    systemctl restart maitred@NODE\n"
               "If the entry fails again, see \"A stalled replica\" in client/manual/operators/failures.md.");
 }

@@ -188,7 +188,7 @@ task ("A3: nodes, disks, clocks, the worker and the backup; bookings go on while
   await node (3).getByText ("Unreachable").waitFor ({ timeout: 60000 });
   await see (page, "Needs attention");
   await see (page, "Node 3 (127.0.0.1) does not answer.");
-  await see (page, /systemctl start maitred@3/);
+  await see (page, /scripts\/cluster start 3/);
   assert.equal (await page.getByRole ("button", { name: /Switch off/ }).count (), 0);
   await checkPage (page, "admin-cluster-problem");
   await cluster ("start", "3");
