@@ -99,6 +99,20 @@ task ("T2: Friday's 00:15 table belongs to Friday, for the guest, the host and t
   await see (host, /^Covers\s*4$/);
 });
 
+task ("a party can be seated early, but is no no-show before its time", async () => {
+  const house = await bistro (), page = await house.guest (`/table?day=${inDays (3)}`);
+  await enter (page, { Time: "19:00" });
+  await bookTable (page);
+  const { reservation, items: [{ from }] } = await storedBooking (page);
+  const host = await house.staff ("/tables");
+  for (const [minutes, buttons] of [[-30, 0], [5, 1]]) {
+    await host.clock.setFixedTime (Date.parse (from) + minutes * 60000);
+    await host.goto (`/staff/${house.id}/bookings/${reservation}`);
+    await host.getByRole ("button", { name: "Check in", exact: true }).waitFor ();
+    assert.equal (await host.getByRole ("button", { name: "No-show" }).count (), buttons);
+  }
+});
+
 task ("T3: parties of six or more pay a deposit for each person, at tables that cost nothing", async () => {
   const house = await bistro (), owner = await house.staff ("/settings/tables");
   await enter (owner, { "Ask large parties for a deposit": true, "For parties of at least": "6", "Deposit per guest": "10" });

@@ -5,7 +5,7 @@ import { confirmHold } from "@/api/confirm-hold";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSeesMoney } from "@/api/role";
-import { dayOf, today } from "@/lib/dates";
+import { dayOf, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
@@ -65,6 +65,8 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
   const { id, name, version, stage, from } = booking;
   const word = unitWord(provider);
   const hasBegun = !from || !/^\d{4}-/.test(from) || dayOf(from, provider.zone) <= today(provider.zone);
+  // A party may check in early on its day, but it is not missed before its time.
+  const isDue = !from || isDay(from) || !(Date.parse(from) > Date.now());
 
   const button = (text: string, onClick: () => unknown, classes = "") => (
     <ActionButton
@@ -122,7 +124,7 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
       hasBegun
         ? [
             button(t("Check in"), arrive, "primary"),
-            !booking.stages?.includes("completed") && task(t("No-show"), "noShow"),
+            isDue && !booking.stages?.includes("completed") && task(t("No-show"), "noShow"),
           ]
         : [],
       [change, task(t("Cancel booking"), "cancel", "danger")],
