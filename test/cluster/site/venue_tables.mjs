@@ -103,11 +103,11 @@ task ("a party can be seated early, but is no no-show before its time", async ()
   const house = await bistro (), page = await house.guest (`/table?day=${inDays (3)}`);
   await enter (page, { Time: "19:00" });
   await bookTable (page);
-  const { reservation, items: [{ from }] } = await storedBooking (page);
+  const { id, items: [{ from }] } = await storedBooking (page);
   const host = await house.staff ("/tables");
   for (const [minutes, buttons] of [[-30, 0], [5, 1]]) {
     await host.clock.setFixedTime (Date.parse (from) + minutes * 60000);
-    await host.goto (`/staff/${house.id}/bookings/${reservation}`);
+    await host.goto (`/staff/${house.id}/bookings/${id}`);
     await host.getByRole ("button", { name: "Check in", exact: true }).waitFor ();
     assert.equal (await host.getByRole ("button", { name: "No-show" }).count (), buttons);
   }
