@@ -175,7 +175,7 @@ three_are_left() { [ "$(members)" = 3 ]; }
   until_true 30 gone "$pid" || { kill -9 "$pid"; tail "$folder"; return 1; }
   wait "$pid" || state=$?
   same 4 "$state" "exit code"
-  matches '*removed*' "$(tail -n 2 "$folder")"
+  matches '*it was removed from the cluster*' "$(grep '"level":"error"' "$folder" | tail -n 1)"
   rm -f "$CLUSTER/node-$(newest)."*
 }
 

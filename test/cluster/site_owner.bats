@@ -29,4 +29,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "owners edit their settings" { browse owner_settings; }
 
 # bats test_tags=long
-@test "administrators manage accounts and the cluster, and users their own account" { browse owner_accounts; }
+@test "administrators manage accounts and the cluster, and users their own account" {
+  # The first test leaves a webhook that was refused, of which the cluster's page rightly warns.
+  for task in $(call work list --dead | jq -r '.tasks[].task'); do maitre work retry "$task" --drop; done
+  browse owner_accounts
+}

@@ -26,7 +26,7 @@ said() { awk -v heading="## $1" '/^## / { below = $0 == heading; next } below' "
   HOME=$PWD timeout $((60 * MAITRED_PATIENCE)) bash -eu -o pipefail tour >said 3>&- 4>&- || { cat said; return 1; }
 
   matches '*4  dead*"SUSPECT"*"DEAD"*"ALIVE"*' "$(said "Gossip finds a silent node")"
-  shard=$(said "Consistent hashing places a booking" | sed -n 's/^shard: //p')
+  shard=$(said "Consistent hashing places a booking" | sed -n 's/^shard: //p' | uniq) # the hotel's and the booking's
   same "$(sed -n "s/^shard $shard: \(\S*\)\t.*/\1/p" said)" \
     "$(said "Three replicas store it" | jq -cs 'map(select(.role) | .node)')" "the ring's nodes, and those with a replica"
   matches 'confirmed: *Ann Daly*' "$(said "Any node answers")"
