@@ -414,7 +414,9 @@ static enum task_end tell_reservation (
     enum task_end end = TASK_DONE;
     if (maitred_reserve_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
-    struct mail_about about = {.news = news, .reservation = &found->reservation};
+    const bool has_new_unit = news == MAIL_NEW_UNIT;
+    struct mail_about about = {
+        .news = has_new_unit ? MAIL_BOOKED : news, .has_new_unit = has_new_unit, .reservation = &found->reservation};
     bool answered = mail_related_find (run, task, &about);
     about.withdrawal = mail_joint_withdrawal (&about, version);
     bool left_hold = about.withdrawal != NULL && about.reservation->stage == MAITRED_RESERVE_STAGE_HELD;

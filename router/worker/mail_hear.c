@@ -118,7 +118,8 @@ void mail_hear (struct heard *heard)
         while (i + 1 < event->providers_count && !is_local (heard, &event->providers[i]))
             i++;
         if (books || is_local (heard, &event->providers[i]))
-            add (heard, &event->providers[i], news, pays ? event->receipt : event->version);
+            add (heard, &event->providers[i], event->new_unit ? MAIL_NEW_UNIT : news,
+                pays ? event->receipt : event->version);
     }
     if (!maitre_id_is_zero (&event->joined))
         notify_of_joining (heard);

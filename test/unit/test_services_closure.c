@@ -135,6 +135,12 @@ static void test_closure__a_player_is_told_of_another_court (void **state)
     assert_int_equal (CLOSE (NIGHTS (TUESDAY, 1), UNIT ("1")).bookings->outcome, CLOSURE_OUTCOME_MOVED);
     assert_int_equal (unit_of (&game), '2');
     assert_int_equal (world_reservation (w, &game).version, version + 1);
+    struct events_read_reply feed;
+    const struct events_read_request read = {.about = game, SET (oldest, true)};
+    assert_ok (world_read (w, METHOD_NUMBER_EVENTS_READ, &admin, &read));
+    world_reply (w, method_by_number (METHOD_NUMBER_EVENTS_READ)->reply, &feed);
+    assert_false (feed.events[0].new_unit);
+    assert_true (feed.events[feed.events_count - 1].new_unit);
 }
 
 int main (void)

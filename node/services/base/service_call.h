@@ -95,6 +95,7 @@ struct service_call {
     bool holds_credit;     /* it moves credit next, so none goes back to a card or wallet yet */
     bool takes_tip;        /* it adds a tip to a bill, and then the payment for it */
     bool resends;          /* the update that it stores has the confirmation mailed again */
+    bool replaces_unit;    /* and the mail says that a closure has moved the guest */
     struct settlement_undo *undo; /* the change that it takes back, or NULL */
     bool has_room;                /* something that people wait for: counter_freed */
     bool damaged;                 /* see service_damage */

@@ -20,6 +20,7 @@ enum mail_news {
     MAIL_NONE = 0,
     MAIL_BOOKED = 'b',
     MAIL_CHANGED = 'c',
+    MAIL_NEW_UNIT = 'k', /* only in a task: MAIL_BOOKED with has_new_unit */
     MAIL_CANCELLED = 'x',
     MAIL_DECLINED = 'd',
     MAIL_PLACE = 'p',
@@ -136,6 +137,7 @@ struct mail_about {
     const char *language;      /* the reader's, as browsers say it: "de-CH"; NULL or one that is not known: English */
     const char *link;          /* to the booking or order; NULL: none */
     bool secret;               /* whoever has the link is the guest */
+    bool has_new_unit;         /* a closure has moved the guest from the court that they chose */
     uint64_t now_ms;
     uint64_t amount_minor;                   /* that a cancellation refunds, or that an alert is about */
     const struct invoice *invoice;           /* or */
@@ -341,6 +343,7 @@ enum mail_word {
     MAIL_WORD_ANSWER_BY,      /* @ is the time */
     MAIL_WORD_FREE_UNTIL,     /* @ is the time */
     MAIL_WORD_ITEMS_MOVED,
+    MAIL_WORD_NEW_UNIT,
     MAIL_WORD_APPROVED,
     MAIL_WORD_PAY_BY,  /* @ is the time */
     MAIL_WORD_MOVE_BY, /* @ is the time */

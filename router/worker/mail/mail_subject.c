@@ -7,7 +7,7 @@ enum mail_word mail_subject (const struct mail_about *about)
 {
     if (mail_is_withdrawal (about))
         return MAIL_WORD_WITHDRAWN;
-    switch (about->news) {
+    switch (about->has_new_unit ? MAIL_NEW_UNIT : about->news) {
     case MAIL_CONFLICTS:
         return MAIL_WORD_CONFLICTS;
     case MAIL_DIGEST:
@@ -22,6 +22,7 @@ enum mail_word mail_subject (const struct mail_about *about)
     case MAIL_DISPUTED:
         return MAIL_WORD_DISPUTED;
     case MAIL_CHANGED:
+    case MAIL_NEW_UNIT:
         return MAIL_WORD_CHANGED;
     case MAIL_CANCELLED:
         return MAIL_WORD_CANCELLED;

@@ -279,6 +279,8 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     bool is_share = about->news == MAIL_NOTIFY_WITHDRAWN || about->joint.hides_amounts ||
                     (mail_is_notification (about->news) && about->reservation->providers_count > 1);
     mail_answers_write (text->out, about);
+    if (about->has_new_unit)
+        put (text, "%s\r\n\r\n", word (text, MAIL_WORD_NEW_UNIT));
     for (size_t i = 0; i < about->items_count; i++) {
         if (mail_shows_item (about, i)) {
             put_item (text, about, i);

@@ -61,6 +61,8 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_NOT_BOOKED_YET] = "Dies ist noch keine Buchung. Sie erhalten bis @ eine Antwort.",
     [MAIL_WORD_ANSWER_BY] = "Bitte nehmen Sie die Anfrage bis @ an oder lehnen Sie sie ab.",
     [MAIL_WORD_FREE_UNTIL] = "Die Stornierung ist bis @ kostenlos.",
+    [MAIL_WORD_NEW_UNIT] = ("Der gewählte Platz ist zu dieser Zeit gesperrt, daher haben Sie einen anderen erhalten. "
+                            "Zeit und Preis bleiben gleich."),
     [MAIL_WORD_ITEMS_MOVED] = "Die Buchung enthält keine Ihrer Leistungen mehr.",
     [MAIL_WORD_APPROVED] = "Ihre Anfrage wurde angenommen",
     [MAIL_WORD_PAY_BY] = "Dies ist noch keine Buchung. Bitte leisten Sie bis @ die Anzahlung.",

@@ -59,6 +59,8 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_NOT_BOOKED_YET] = "This is not a booking yet. You will have an answer by @.",
     [MAIL_WORD_ANSWER_BY] = "Please approve or decline it by @.",
     [MAIL_WORD_FREE_UNTIL] = "Cancellation is free until @.",
+    [MAIL_WORD_NEW_UNIT] = ("The place that you chose is closed at that time, so you have been given another. "
+                            "The time and the price stay the same."),
     [MAIL_WORD_ITEMS_MOVED] = "The booking no longer has anything of yours.",
     [MAIL_WORD_APPROVED] = "your request was approved",
     [MAIL_WORD_PAY_BY] = "This is not a booking yet. Please pay the deposit by @.",

@@ -60,6 +60,8 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_NOT_BOOKED_YET] = "Todavía no es una reserva. Recibirá una respuesta antes del @.",
     [MAIL_WORD_ANSWER_BY] = "Acéptela o recházela antes del @.",
     [MAIL_WORD_FREE_UNTIL] = "La cancelación es gratuita hasta el @.",
+    [MAIL_WORD_NEW_UNIT] = ("El espacio que eligió está cerrado a esa hora, así que le hemos asignado otro. "
+                            "La hora y el precio no cambian."),
     [MAIL_WORD_ITEMS_MOVED] = "La reserva ya no incluye ninguno de sus servicios.",
     [MAIL_WORD_APPROVED] = "su solicitud ha sido aceptada",
     [MAIL_WORD_PAY_BY] = "Todavía no es una reserva. Pague el anticipo antes del @.",

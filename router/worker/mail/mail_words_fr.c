@@ -61,6 +61,8 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_NOT_BOOKED_YET] = "Ce n’est pas encore une réservation. Vous aurez une réponse d’ici le @.",
     [MAIL_WORD_ANSWER_BY] = "Merci de l’accepter ou de la refuser d’ici le @.",
     [MAIL_WORD_FREE_UNTIL] = "L’annulation est gratuite jusqu’au @.",
+    [MAIL_WORD_NEW_UNIT] = ("L’emplacement choisi est fermé à cette heure, un autre vous a donc été attribué. "
+                            "L’horaire et le prix ne changent pas."),
     [MAIL_WORD_ITEMS_MOVED] = "La réservation ne comprend plus aucune de vos prestations.",
     [MAIL_WORD_APPROVED] = "votre demande a été acceptée",
     [MAIL_WORD_PAY_BY] = "Ce n’est pas encore une réservation. Merci de verser l’acompte d’ici le @.",

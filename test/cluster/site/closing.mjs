@@ -48,7 +48,8 @@ task ("S1: a club closes one court from its diary, which is its only calendar", 
   await checkPage (desk, "close-court");
   await press (desk, "Close and move 1 booking");
   await desk.getByRole ("link", { name: "10:00–11:00 Ben Okri Court 2" }).waitFor ();
-  await mailTo ("ben@example.com", "", " 2), ");
+  await mailTo ("ben@example.com", "your booking has changed", " 2), ");
+  await mailTo ("ben@example.com", "", "so you have been given another");
   await press (desk, "Week");
   await see (desk, /^Closed .* · New net · Court 1$/);
   await openAgain (desk);

@@ -156,9 +156,9 @@ void closure_report_move (struct service_call *call, struct closure_booking *row
     const uint8_t kind = offer_head_of (call, &row->offer).kind;
     if (place != NULL && booking.stays[i].locked && kind != OFFER_KIND_ROOM && kind != OFFER_KIND_TABLE &&
         reserve_load (call, &row->reservation, &booked) && booked.state == RESERVE_STATE_CONFIRMED) {
-        call->resends = true;
+        call->resends = call->replaces_unit = true;
         reserve_store_update (call, &booked);
-        call->resends = false;
+        call->resends = call->replaces_unit = false;
     }
     call->arena->used = mark;
 }

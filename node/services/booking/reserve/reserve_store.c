@@ -95,6 +95,7 @@ static void publish (struct service_call *call, const struct reservation *before
     if (reservation->updates != before->updates) {
         event.has_details_only = event.details_only = true;
         event.has_resend = event.resend = call->resends;
+        event.has_new_unit = event.new_unit = call->replaces_unit;
         event.reservation_stage = reservation->stage;
         event.actor = call->principal.id;
     }
