@@ -1,4 +1,4 @@
-/* Measures every method on the largest data, in a world of the all-calls generator. README.md describes its scripts.
+/* Measures every method on the largest data, in a world of the all-calls generator. largest.txt describes its scripts.
  *
  * Thread safety: none. A mistake in a script ends the process.
  */

@@ -167,7 +167,7 @@ int main (int argc, char **argv)
 {
     long shrink = argc > 2 ? strtol (argv[1], NULL, 10) : 0;
     if (shrink < 1) {
-        fputs ("usage: bench_worst SHRINK SCRIPT...; see client/manual/contributors/benchmarks.md\n", stderr);
+        fputs ("usage: bench_worst SHRINK SCRIPT...; see test/bench/worst/largest.txt\n", stderr);
         return 2;
     }
     calls_position.program = argv[0];
