@@ -121,6 +121,8 @@ unpack() { python3 -m zipfile -e "$1" "${1%.zip}"; }
   # A careless operator names files with secrets as logs, and a log may quote one.
   printf 'maitred: bad token %s for %s\nmaitred@1.service: Main process exited, code=exited, status=70\n' "$token" "${GUEST[2]}" >quoted.log
   maitre reserve list --json >bookings.json
+  jq -nc '{time: "now", level: "warn", program: "maitre-gateway", event: "slow request at 192.0.2.77",
+    template: "slow request at %s", address: "192.0.2.77", ms: 900}' >>quoted.log
   maitre cluster support-bundle bundle.zip "$CLUSTER"/{worker.log,gateway.log} quoted.log bookings.json "$CLUSTER"/*.{secret,token,client,conf}
   same 600 "$(stat -c %a bundle.zip)" mode
   unpack bundle.zip
@@ -131,9 +133,10 @@ unpack() { python3 -m zipfile -e "$1" "${1%.zip}"; }
   grep -q '"event":"node runs"' bundle/node-1/log.txt
   grep -q 'is abandoned' bundle/log-1.txt
   grep -q '^maitred@1.service: Main process exited' bundle/log-3.txt
+  grep -q 'slow request' bundle/log-3.txt
 
   {
-    printf '%s\n' "${GUEST[@]}" "$token" 'secret of quenby'
+    printf '%s\n' "${GUEST[@]}" "$token" 'secret of quenby' 192.0.2.77
     maitre cluster status --json | jq -r '.nodes[].public_key'
     cat "$CLUSTER"/*.{secret,token,client} "$CLUSTER/nodes.conf" | grep -v '^ *#' | tr -s ' "' '\n' | awk 'length >= 40'
   } >private

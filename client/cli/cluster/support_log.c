@@ -52,6 +52,13 @@ static char *redact (const char *text)
     return text_end (&pieces);
 }
 
+/* A node's `address` is its own, and a gateway's is a visitor's. */
+static bool names_client (const char *field, bool of_node)
+{
+    return strcmp (field, "from") == 0 ||
+           (!of_node && (strcmp (field, "address") == 0 || strcmp (field, "caller") == 0));
+}
+
 static bool write_event (json_t *event, FILE *out)
 {
     const char *name;
@@ -65,7 +72,7 @@ static bool write_event (json_t *event, FILE *out)
     {
         if (strcmp (name, "event") == 0 && template != NULL)
             value = template;
-        if (strcmp (name, "template") == 0 || strcmp (name, "from") == 0) /* the address of a client */
+        if (strcmp (name, "template") == 0 || names_client (name, of_node))
             continue;
         if (json_is_number (value)) {
             json_object_set (kept, name, value);
