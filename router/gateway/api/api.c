@@ -314,7 +314,7 @@ void api_go_on (struct exchange *exchange)
         return;
     if (key != NULL && strcmp (exchange->route->verb, "GET") != 0 && !once_open (&exchange->once, key)) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_IDEMPOTENCY_KEY", NULL,
-            "an Idempotency-Key has 1 to %d characters, for example a UUID", ONCE_KEY_MAX);
+            "an Idempotency-Key has 1 to %d bytes, for example a UUID", ONCE_KEY_MAX);
         return;
     }
     if (takes_password (exchange->method->name)) {
