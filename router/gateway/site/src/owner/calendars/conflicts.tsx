@@ -17,7 +17,7 @@ const REFRESH_MS = 30_000; // another conflict may take the place of one without
 
 const wording = (): Record<Conflict["kind"], [title: string, advice: string]> => ({
   not_booked: [t("Not booked"), t("Make room and it is booked at the next fetch, or cancel it on the portal.")],
-  not_moved: [t("Not moved"), t("The booking here still has its old dates. Make room, or change it yourself.")],
+  not_moved: [t("Not moved"), t("The booking here does not have the new dates. Make room, or change it yourself.")],
   not_cancelled: [
     t("Gone from the portal"),
     t("It has begun, or was entered, paid for or changed here. Cancel or shorten it, unless the guest still comes."),
