@@ -132,6 +132,47 @@ static void test_kept__a_request_is_answered_before_its_event_ends (void **state
     assert_int_equal (world_reservation (w, &held).hold_expires_ms, second_at (TUESDAY, 12) * 1000);
 }
 
+static void test_kept__an_approval_extends_no_hold_beyond_its_event (void **state)
+{
+    (void) state;
+    const struct id hall = venue (OFFER_KIND_HALL, 60, 1);
+    assert_ok (PATCH (hall, .has_policy = true, .policy = {.has_approval = true, .approval = true}));
+    go_to (TUESDAY, 9);
+    const struct id asked = world_take (w, &alice, RESERVE_MODE_REQUEST, &hall, hour_at (TUESDAY, 14), 1);
+    go_to (TUESDAY, 13);
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &desk,
+        &(struct reserve_decide_request){asked, RESERVE_DECISION_APPROVE, .has_prices = true,
+            .prices = &(struct item_price){1, 900}, .prices_count = 1}));
+    assert_int_equal (world_reservation (w, &asked).stage, RESERVE_STAGE_HELD);
+    assert_int_equal (world_reservation (w, &asked).hold_expires_ms, second_at (TUESDAY, 15) * 1000);
+}
+
+static void test_kept__a_payment_extends_no_hold_beyond_its_event (void **state)
+{
+    (void) state;
+    const struct id quarters = venue (OFFER_KIND_SPORT, 15, 1);
+    go_to (TUESDAY, 12);
+    const struct id held = world_take (w, &alice, RESERVE_MODE_HOLD, &quarters, 2 * half_at (TUESDAY, 12), 1);
+    assert_ok (world_call (w, METHOD_NUMBER_PAY_CREATE, &alice,
+        &(struct pay_create_request){id_make (w->now_ms, id_hash (&held), ++w->serial), held, PAY_WAY_CARD}));
+    assert_int_equal (world_reservation (w, &held).hold_expires_ms, second_at (TUESDAY, 12.25) * 1000);
+}
+
+static void test_kept__waiting_for_an_hour_that_has_begun_ends_with_it (void **state)
+{
+    (void) state;
+    const struct id hall = venue (OFFER_KIND_HALL, 60, 1);
+    go_to (TUESDAY, 12.25);
+    (void) book (&bob, &hall, hour_at (TUESDAY, 12), 3);
+    const struct reserve_item hours = world_item (&hall, hour_at (TUESDAY, 12), 3, 1);
+    struct id waiting, later;
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_WAITLIST, &hours, 1, &waiting));
+    assert_int_equal (world_reservation (w, &waiting).waits_until_ms, second_at (TUESDAY, 13) * 1000);
+    go_to (TUESDAY, 13.25);
+    assert_ok (world_reserve (w, &desk, RESERVE_MODE_WAITLIST, &hours, 1, &later));
+    assert_int_equal (world_reservation (w, &later).waits_until_ms, second_at (TUESDAY, 15) * 1000);
+}
+
 static void test_kept__a_customer_cannot_book_hours_that_are_mostly_over (void **state)
 {
     (void) state;
@@ -372,6 +413,9 @@ int main (void)
         TEST (test_kept__removing_a_listed_room_or_the_last_one_warns),
         TEST (test_kept__a_lent_table_counts_against_its_quota),
         TEST (test_kept__a_request_is_answered_before_its_event_ends),
+        TEST (test_kept__an_approval_extends_no_hold_beyond_its_event),
+        TEST (test_kept__a_payment_extends_no_hold_beyond_its_event),
+        TEST (test_kept__waiting_for_an_hour_that_has_begun_ends_with_it),
         TEST (test_kept__a_customer_cannot_book_hours_that_are_mostly_over),
         TEST (test_kept__nobody_waits_for_more_than_exists),
         TEST (test_kept__a_limit_that_time_frees_serves_its_waiter),

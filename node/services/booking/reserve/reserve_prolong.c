@@ -27,6 +27,7 @@ static uint64_t earlier (uint64_t a, uint64_t b)
 
 static void hold_until (struct service_call *call, struct reservation *held, uint64_t until_ms)
 {
+    until_ms = hold_deadline (call, held->items, held->items_count, until_ms);
     if (until_ms <= held->hold_expires_ms)
         return;
     hold_remove (call, held);
@@ -54,7 +55,7 @@ void reserve_prolong_apply (struct service_call *call)
         return;
     uint64_t asked_ms = call->time_ms + (request->has_hold_ttl_ms ? request->hold_ttl_ms : limits.usual_ms);
     uint64_t most_ms = earlier (call->time_ms + limits.most_ms, held.created_ms + 2 * limits.most_ms);
-    hold_until (call, &held, hold_deadline (call, held.items, held.items_count, earlier (asked_ms, most_ms)));
+    hold_until (call, &held, earlier (asked_ms, most_ms));
     maitre_assert (held.hold_expires_ms > call->time_ms);
     reserve_answer_hold (call, &held, asked_ms > held.hold_expires_ms);
 }

@@ -50,12 +50,14 @@ static bool has_place (struct service_call *call, const struct id *offer)
     return false;
 }
 
-/* A night is waited for until its day is over, in UTC. */
-static uint64_t ends_ms (const struct offer_head *head, uint64_t first, uint64_t now_ms)
+/* A night is waited for until its day is over, in UTC. What has begun by then is waited for until its first bucket
+ * ends, or else until all of it does. */
+static uint64_t ends_ms (struct service_call *call, const struct offer_head *head, const struct reserve_item *item)
 {
     uint32_t bucket_s = calendar_bucket_s (head);
-    uint64_t end_ms = calendar_start_s (head, first + (bucket_s == ZONE_DAY_S ? 1 : 0)) * 1000;
-    return end_ms > now_ms ? end_ms : now_ms + WAITING_TTL_MS;
+    uint64_t end_ms = calendar_start_s (head, item->first + (bucket_s == ZONE_DAY_S ? 1 : 0)) * 1000;
+    const struct reserve_item spans[] = {{.offer = item->offer, .first = item->first}, *item};
+    return end_ms > call->time_ms ? end_ms : hold_deadline (call, spans, 2, call->time_ms + WAITING_TTL_MS);
 }
 
 bool waiting_begin (struct service_call *call, const struct reserve_basket *basket, struct reservation *reservation)
@@ -68,7 +70,7 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
         for (size_t k = 0; k < stocks.count; k++)
             if (!has_place (call, &stocks.heads[k].offer) || !waiting_can_come_true (call, basket, i, &stocks.heads[k]))
                 return false;
-        uint64_t end_ms = ends_ms (head, basket->items[i].first, call->time_ms);
+        uint64_t end_ms = ends_ms (call, head, &basket->items[i]);
         if (end_ms < reservation->waits_until_ms)
             reservation->waits_until_ms = end_ms;
     }
