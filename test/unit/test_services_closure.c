@@ -63,6 +63,7 @@ static void test_closure__a_burst_pipe_moves_upgrades_and_cancels (void **state)
     assert_int_equal (reply.bookings[1].outcome, CLOSURE_OUTCOME_MOVED);
     assert_int_equal (reply.bookings[1].moved_to.data[0], 'g');
     assert_int_equal (reply.bookings[2].outcome, CLOSURE_OUTCOME_CANCELLED);
+    assert_true (reply.bookings[2].no_email);
     assert_false (reply.has_still_open);
     assert_int_equal (unit_of (&moved), 'b');
     assert_int_equal (unit_of (&neighbour), 'b');

@@ -75,9 +75,9 @@ static void test_services_outcome__answer_to_a_question_about_a_question_does_no
 /* A closure has either fewer rows, or rows without a new unit and a refund, and no units that are still open. */
 static uint64_t unused_by_closures (void)
 {
-    const uint64_t rows = CLOSURE_REPLY_BOOKINGS_COUNT_MAX, keys = 9, minor = 9, currency = 4;
+    const uint64_t rows = CLOSURE_REPLY_BOOKINGS_COUNT_MAX, keys = 12, minor = 9, currency = 4, flag = 1;
     const uint64_t fewer = (rows - CLOSURE_LONG_ROWS_MAX) * CLOSURE_BOOKING_ENCODED_MAX;
-    const uint64_t shorter = rows * (keys + UNIT_NAME_LEN_MAX + minor + currency) +
+    const uint64_t shorter = rows * (keys + UNIT_NAME_LEN_MAX + minor + currency + flag) +
                              (uint64_t) CLOSURE_REPLY_STILL_OPEN_COUNT_MAX * UNIT_NAME_LEN_MAX;
     return fewer < shorter ? fewer : shorter;
 }

@@ -23,9 +23,11 @@ task ("S1: a clerk closes a room type after a burst pipe, and one guest gets the
   await enter (dialog (page), { "What is closed": "All of “Double”", "First night": date (1), "Last night": date (3), Reason: "Burst pipe" });
   await outcome (page, /Ann Daly.*Moves to Room 21/);
   await outcome (page, /Ben Okri.*Is cancelled/);
+  await outcome (page, /Ben Okri.*No e-mail address/);
   await checkPage (page, "close-rooms");
   await press (page, "Close and cancel 1 booking");
   await see (page, "Closed. 1 booking cancelled. 1 booking moved.");
+  await see (page, "Tell these guests yourself: Ben Okri.");
   const [ann, ben, cy] = await Promise.all (bookings.map (stored));
   assert.deepEqual ([ann.assignments.at (-1).units, ben.state, cy.state], [["21"], "cancelled", "confirmed"]);
   await see (page, /^Closed .* · Burst pipe · Double$/);

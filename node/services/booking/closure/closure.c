@@ -399,7 +399,7 @@ static void close_booking (struct service_call *call, struct closing *closing, c
     if (row.outcome == CLOSURE_OUTCOME_MOVED)
         closure_report_move (call, &row, moved);
     if (is_listed)
-        closure_add_row (call, &closing->request->provider, row, reply);
+        closure_add_row (call, closing->request, row, reply);
 }
 
 void closure_close (struct service_call *call)

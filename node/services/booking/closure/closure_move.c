@@ -197,10 +197,20 @@ bool closure_give_up (struct service_call *call, const struct closure_request *r
     return true;
 }
 
-void closure_add_row (
-    struct service_call *call, const struct id *provider, struct closure_booking row, struct closure_reply *reply)
+static bool has_email (struct service_call *call, const struct id *reservation)
 {
-    row.guest = reserve_guest_name (call, &row.reservation, provider);
+    const size_t mark = call->arena->used;
+    struct reservation booked;
+    const bool is_given = reserve_load (call, reservation, &booked) && booked.contact.email.len + booked.email.len > 0;
+    call->arena->used = mark;
+    return is_given;
+}
+
+void closure_add_row (struct service_call *call, const struct closure_request *request, struct closure_booking row,
+    struct closure_reply *reply)
+{
+    row.has_no_email = row.no_email = (request->move || request->has_units) && !has_email (call, &row.reservation);
+    row.guest = reserve_guest_name (call, &row.reservation, &request->provider);
     row.has_guest = row.guest.len > 0;
     row.reference = reserve_reference (call, &row.reservation);
     row.has_refund_minor = row.has_currency = row.refund_minor > 0;

@@ -47,8 +47,8 @@ bool closure_give_up (struct service_call *call, const struct closure_request *r
     const struct reservation *booked, struct reserve_item *rest, size_t count, struct closure_booking *row);
 
 /* Adds the guest and the reference, and appends the row. */
-void closure_add_row (
-    struct service_call *call, const struct id *provider, struct closure_booking row, struct closure_reply *reply);
+void closure_add_row (struct service_call *call, const struct closure_request *request, struct closure_booking row,
+    struct closure_reply *reply);
 
 /* closure_units.c: the whole call, for a request with `units`. */
 void closure_close_units (struct service_call *call);

@@ -249,7 +249,7 @@ static void list_bookings (struct service_call *draft, struct blocking *blocking
         else if (affected->row.outcome == 0)
             closure_report_move (draft, &affected->row, affected->stay);
         reply->kept += affected->row.outcome == CLOSURE_OUTCOME_KEPT;
-        closure_add_row (draft, &blocking->scope.request->provider, affected->row, reply);
+        closure_add_row (draft, blocking->scope.request, affected->row, reply);
     }
 }
 

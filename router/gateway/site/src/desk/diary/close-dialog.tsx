@@ -72,6 +72,8 @@ function outcomeText({ outcome, moved_to }: Booking, offer: Offer | undefined) {
 const countOf = (bookings: Booking[], ...outcomes: Booking["outcome"][]) =>
   bookings.filter(({ outcome }) => outcomes.includes(outcome)).length;
 
+const isUninformed = ({ no_email, outcome }: Booking) => no_email && ["cancelled", "shortened"].includes(outcome);
+
 const stillOpenText = ({ still_open = [] }: Affected) =>
   still_open.length > 0 && t("Not closed for the whole time: {names}.", { names: still_open.join(", ") });
 
@@ -111,6 +113,7 @@ function AffectedList({ affected, offers }: { affected: Affected; offers: Offer[
                   <td>
                     <strong>{outcomeText(booking, offer)}</strong>
                     {booking.currency && <p>{refundText({ ...booking, currency: booking.currency })}</p>}
+                    {isUninformed(booking) && <p>{t("No e-mail address: tell this guest yourself.")}</p>}
                   </td>
                 </tr>
               );
@@ -150,6 +153,7 @@ function report(bookings: Booking[], last: Affected) {
   const count = countOf(bookings, "cancelled", "shortened");
   const moved = countOf(bookings, "moved");
   const left = last.kept + last.remaining;
+  const names = bookings.filter(isUninformed).map(({ guest, reference }) => guest || reference);
   toast(
     sentences(
       countOf(bookings, "shortened") > 0
@@ -160,8 +164,9 @@ function report(bookings: Booking[], last: Affected) {
       moved && t("{moved, plural, one {# booking} other {# bookings}} moved.", { moved }),
       left && t("{count, plural, one {# booking} other {# bookings}} left for you to decide.", { count: left }),
       stillOpenText(last),
+      names.length > 0 && t("Tell these guests yourself: {names}.", { names: names.join(", ") }),
     ),
-    { danger: left > 0 || Boolean(stillOpenText(last)) },
+    { danger: left + names.length > 0 || Boolean(stillOpenText(last)) },
   );
 }
 
@@ -258,7 +263,7 @@ function CloseForm({ day, suggest, offers, units, onClose }: FormProps) {
       </div>
       <TextField
         label={t("Reason")}
-        hint={t("Guests see it.")}
+        hint={t("It is in the e-mail about a cancellation.")}
         placeholder={request.units ? t("Repair") : kind === "sports_club" ? t("Rain") : t("Holiday")}
         required={request.units !== undefined}
         maxLength={120}
