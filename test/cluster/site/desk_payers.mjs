@@ -21,6 +21,18 @@ task ("a firm takes over a part of the room, and the guest's deposit stays the g
   assert.deepEqual ([bill.separate_due_minor, bill.credit_minor], [15000, 6000]);
 });
 
+task ("a guest who has paid everything gets an invoice for their firm without a question", async () => {
+  const inn = await hotel (), booking = await inn.book ("Ann Daly", 0, 2);
+  await api ("POST", "/v1/payments", { about: booking.id, way: "desk", amount_minor: 18000 });
+  const page = await inn.open (`/bookings/${booking.id}`);
+  await button (page, "New invoice").click ();
+  await field (page, "Company or name").fill ("Acme");
+  await button (page, "Issue invoice for £180.00").click ();
+  await closed (page);
+  const [invoice] = (await api ("GET", `/v1/invoices?about=${booking.id}`)).invoices;
+  assert.deepEqual ([invoice.buyer_name, invoice.due_minor, invoice.separate], ["Acme", 0, undefined]);
+});
+
 task ("a payment gets its real method, and its credit moves to the next stay", async () => {
   const inn = await hotel (), booking = await inn.book ("Ann Daly", 0, 2), next = await inn.book ("Bob Hale", 5, 7);
   await api ("POST", "/v1/payments", { about: booking.id, way: "desk", amount_minor: 20000, advance: true });

@@ -155,7 +155,7 @@ task ("O3: prices and restrictions are set for a range of dates and weekdays in 
   const daysOf = async id => (await api ("GET", `/v1/offers/${id}/days?first_day=${date (0)}&last_day=${date (13)}`)).days;
   const page = await inn.open ("/rates");
   await button (page, "Set a range of dates").click ();
-  await field (page, "Price").fill ("1,250");
+  await field (page, "Price per night").fill ("1,250");
   await field (page, "Suite").uncheck ();
   await button (page, "Only weekend nights").click ();
   await field (page, "Minimum stay").fill ("2");
@@ -203,6 +203,7 @@ task ("O7: occupancy, ADR, RevPAR and takings are charts, and lists are exported
   await row (page, "Card terminal").getByText ("£160.00").first ().waitFor ();
   await row (page, "Cash").getByText ("£270.00").first ().waitFor ();
   await checkPage (page, "desk-report-takings");
+  assert.match ((await exported (page, "Export CSV: By payment method")).join ("\n"), /^"Cash",270\.00,/m);
   await link (page, "Export lists").click ();
   await checkPage (page, "desk-report-lists");
   assert.match ((await exported (page, "Export Receipts"))[2], /"Ben Okri","Card terminal","20%",160\.00,26\.67,"GBP"/);

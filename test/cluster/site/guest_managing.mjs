@@ -69,6 +69,7 @@ task ("G5: pay a prepaid room from the wallet, and pay first to extend it", asyn
   await press (page, "Pay £200.00");
   await seeHeading (page, CONFIRMED);
   await untilPaid (bookingId (page), 20000);
+  await (await visit ("/wallet", { user })).getByRole ("link", { name: /Seaview/ }).first ().waitFor ();
   await press (page, "Change booking");
   await page.getByLabel ("Departure").fill (inDays (33));
   await see (page, "New total");

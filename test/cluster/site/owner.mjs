@@ -90,6 +90,7 @@ task ("O1: a restaurant opens once it is approved, while a node and the gateway 
   const { providers } = await api ("GET", "/v1/providers?mine=true", undefined, user.token);
   assert.equal (providers.length, 1);
   const [{ id }] = providers;
+  await see (await visit ("/setup", { user }), `You already have ${name}.`);
   await press (page, "Save and continue");
   await enter (page, { Opens: "17:00", Closes: "01:00" });
   await checkPage (page, "setup-hours");

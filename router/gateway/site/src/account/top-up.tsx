@@ -33,7 +33,12 @@ function Progress({ id, leave, onEnd }: { id: string; leave: { current: boolean 
   return (
     <>
       <p class="notice info" role="status">
-        {t("Your payment of {amount} is being processed.", { amount })}
+        {payment.action_url
+          ? t(
+              "We are waiting for your card payment of {amount}. If you have paid, it will appear here shortly. If your card was declined, try again on the payment page.",
+              { amount },
+            )
+          : t("Your payment of {amount} is being processed.", { amount })}
       </p>
       <div class="row">
         {payment.action_url && (

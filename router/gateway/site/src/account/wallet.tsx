@@ -3,11 +3,9 @@ import { read } from "@/api/client";
 import { usePages, useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
-import { useNavigate } from "@/lib/address";
 import { formatTime, localZone } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { ActionButton } from "@/ui/action";
 import { Loaded, Page, PagedList } from "@/ui/page";
 import { AccountTabs } from "./tabs";
 import { TopUp } from "./top-up";
@@ -19,16 +17,14 @@ function describe({ other, amount_minor }: Schemas["LedgerEntry"]): string {
 }
 
 /** An entry names only its payment. */
-function BookingButton({ payment }: { payment: string }) {
-  const navigate = useNavigate();
-  const open = async () => {
-    const { about, kind } = await read("/v1/payments/{id}", { id: payment });
-    navigate(`/${kind === "order" ? "orders" : "bookings"}/${about}`);
-  };
+function BookingLink({ id }: { id: string }) {
+  const payment = useQuery(() => read("/v1/payments/{id}", { id, expand: ["provider"] }), [id]).data;
+  if (!payment) return null;
+  const { kind, about, provider = "", expanded } = payment;
   return (
-    <ActionButton class="quiet small" onClick={open}>
-      {t("What for?")}
-    </ActionButton>
+    <a class="user-text" href={`/${kind === "order" ? "orders" : "bookings"}/${about}`}>
+      {expanded?.providers?.[provider]?.name ?? t("What for?")}
+    </a>
   );
 }
 
@@ -52,7 +48,7 @@ function History({ owner }: { owner: string }) {
                   {entry.note ?? describe(entry)}
                   <small>{formatTime(entry.at, localZone)}</small>
                 </span>
-                {entry.payment && entry.other !== "card" && <BookingButton payment={entry.payment} />}
+                {entry.payment && entry.other !== "card" && <BookingLink id={entry.payment} />}
                 <strong class={entry.amount_minor > 0 ? "number wallet-credit" : "number"}>
                   {entry.amount_minor > 0 && "+"}
                   {money(entry.amount_minor, entry.currency)}

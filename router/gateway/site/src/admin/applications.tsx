@@ -110,7 +110,7 @@ function Row({
   const applicant = useQuery(() => describeApplicant(user), [user]).data;
   const approve = async () => {
     await write("post", "/v1/signup/applications/{user}/decision", { user }, { decision: "approve" });
-    toast(`${name} is approved.`);
+    toast(`${name} is approved. Its account can open up to ten businesses.`);
   };
   return (
     <li class="row between">

@@ -21,7 +21,9 @@ function Row({ provider }: { provider: Provider }) {
   const toggle = async () => {
     const question = {
       title: `Suspend ${name}?`,
-      text: "It takes no new bookings or orders, and guests no longer find it. Existing bookings stay valid.",
+      text:
+        "It takes no new bookings or orders, and guests no longer find it. Existing bookings stay valid. " +
+        "The owner gets no mail, and can still open other businesses, unless you decline their application or lock their account.",
       button: "Suspend it",
       danger: true,
     };

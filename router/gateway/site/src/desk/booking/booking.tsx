@@ -54,9 +54,7 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
       booking.pay_later &&
       !booking.replaces &&
       (isJoint
-        ? t(
-            "You have approved. It is booked once the other businesses have approved too and the guest has paid the deposits.",
-          )
+        ? t("You have approved. It is booked once no approval is missing and the guest has paid the deposits.")
         : t("The request is approved, and waits for the guest's deposit.")),
     stage === "held" && t("This hold ends on {until}, unless it is confirmed or extended.", { until }),
     stage === "requested" && t("This request waits for your answer until {until}.", { until }),

@@ -161,7 +161,6 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   const [feeRate, setFeeRate] = useState<number | undefined>(undefined);
   const [ticked, setTicked] = useState(replaces?.separate);
   const texts: Partial<typeof draft> = Object.fromEntries(Object.entries(draft).filter(([, text]) => text?.trim()));
-  const separate = ticked ?? texts.buyer_name !== undefined;
 
   // The name decides whose money is unclear. Of the address, a preview asks only whether there is one.
   const name = useDebounced(texts.buyer_name ?? "-", 300);
@@ -176,6 +175,9 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   const taken = choicesOf(whole).filter(({ position }) => !omitted.includes(position));
   const shares = taken.flatMap(({ position: line }) => (parts[line] ? [{ line, amount_minor: parts[line] }] : []));
   const lines = omitted.length + shares.length > 0 ? taken.map(({ position }) => position) : undefined;
+  // A guest who has paid everything usually wants only their company's name on the invoice.
+  const isAllPaid = whole?.due_minor === 0 && whole.total_minor > 0 && !lines;
+  const separate = ticked ?? (texts.buyer_name !== undefined && !isAllPaid);
   const choice = {
     ...sale,
     lines,

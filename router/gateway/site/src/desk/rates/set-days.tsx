@@ -5,6 +5,7 @@ import type { Body, Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { weekdayName } from "@/lib/weekly";
 import { DurationField } from "@/owner/parts/fields";
+import { periodNoun } from "@/owner/parts/words";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, NumberField, SelectField, useDraft } from "@/ui/fields";
@@ -70,6 +71,8 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
   const chosen = offers.filter(({ id }) => draft.offers.includes(id));
   const hasRooms = offers.some(({ kind }) => kind === "room");
   const currency = (chosen[0] ?? offers[0])?.currency ?? "";
+  const priceLabels = new Set(chosen.map(offer => t("Price per {noun}", periodNoun(offer))));
+  const [priceLabel = t("Price")] = priceLabels.size === 1 ? priceLabels : [];
   const save = async () => {
     const changes = changesOf(draft);
     if (chosen.length === 0 || draft.weekdays.length === 0)
@@ -78,6 +81,8 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
       throw new InputError(t("Enter what should change."));
     if (draft.price !== undefined && chosen.some(offer => offer.currency !== currency))
       throw new InputError(t("These types have different currencies. Set their prices separately."));
+    if (draft.price !== undefined && priceLabels.size > 1)
+      throw new InputError(t("These types are sold in different periods. Set their prices separately."));
     const days = { first_day: draft.first, last_day: draft.last, weekdays: draft.weekdays };
     for (const [index, { id, name }] of chosen.entries()) {
       const body = { ...days, ...changes, currency: draft.price === undefined ? undefined : currency };
@@ -92,7 +97,7 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
     <Dialog title={t("Set prices and restrictions")} wide onClose={onClose}>
       <Form onSubmit={save} submit={t("Save")}>
         <div class="columns">
-          {isOwner && <MoneyField label={t("Price")} currency={currency} {...bind("price")} />}
+          {isOwner && <MoneyField label={priceLabel} currency={currency} {...bind("price")} />}
           <DayField
             label={t("First day")}
             value={draft.first}

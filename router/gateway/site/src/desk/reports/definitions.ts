@@ -6,6 +6,7 @@ import { locale, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { methodName, percent } from "../money/methods";
 import { countryName } from "../shared/countries";
+import { csvAmount, csvFile, type CsvColumn } from "../shared/export";
 import type { ChartData } from "./chart";
 
 export interface Span {
@@ -265,6 +266,12 @@ export async function readTakings(span: Span): Promise<Report[]> {
     [t("VAT"), "money", row => row.tax_minor],
     [t("Net"), "money", row => row.net_minor],
   ];
+  // The server's file has codes for the methods, and none for cash.
+  const methodColumns: CsvColumn<Row>[] = [
+    [t("Payment method"), methodName],
+    ...columns.map(([title, , valueOf]): CsvColumn<Row> => [title, row => csvAmount(valueOf(row), row.currency)]),
+    [t("Currency"), row => row.currency],
+  ];
   return all.totals.map(total => {
     const byMethod = alike(total, methods.totals);
     const daysOf = (name: string) => alike(total, methods.days).filter(row => methodName(row) === name);
@@ -281,7 +288,7 @@ export async function readTakings(span: Span): Promise<Report[]> {
           [t("Payment method"), t("By payment method")],
           columns,
           byMethod,
-          csv({ by_way: true, totals_only: true }),
+          () => Promise.resolve(csvFile(methodColumns, byMethod)),
           methodName,
         ),
         tableOf(

@@ -17,10 +17,14 @@ function csvCell(cell: Cell): string {
   return `"${/^([\t\r\n]|\s*[=+@\uFF1D\uFF0B\uFF0D\uFF20-])/.test(text) ? "'" : ""}${text.replaceAll('"', '""')}"`;
 }
 
-export function saveCsv<Row>(name: string, columns: CsvColumn<Row>[], rows: Row[]) {
+export function csvFile<Row>(columns: CsvColumn<Row>[], rows: Row[]): Blob {
   const lines = [columns.map(([title]) => title), ...rows.map(row => columns.map(([, cell]) => cell(row)))];
   const text = lines.map(line => `${line.map(csvCell).join(",")}\r\n`).join("");
-  download(new Blob(["\uFEFF", text], { type: "text/csv" }), `${name}.csv`); // the mark tells Excel that it is UTF-8
+  return new Blob(["\uFEFF", text], { type: "text/csv" }); // the mark tells Excel that it is UTF-8
+}
+
+export function saveCsv<Row>(name: string, columns: CsvColumn<Row>[], rows: Row[]) {
+  download(csvFile(columns, rows), `${name}.csv`);
 }
 
 /** For a list with guests' data, whose export the owner sees in the privacy log. */

@@ -47,9 +47,10 @@ function UnderWay({ payment }: { payment: Payment }) {
     <>
       <p class="notice info" role="status">
         {payment.action_url
-          ? t("We are waiting for your card payment of {amount}. If you have paid, it will appear here shortly.", {
-              amount,
-            })
+          ? t(
+              "We are waiting for your card payment of {amount}. If you have paid, it will appear here shortly. If your card was declined, try again on the payment page.",
+              { amount },
+            )
           : t("Your payment of {amount} is being processed.", { amount })}
       </p>
       <div class="row">
@@ -252,7 +253,7 @@ const movedOf = ({ payments }: Bill) => payments.reduce((sum, { moved_minor = 0 
 export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
   const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
   const rows: [string, number][] = [
-    [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
+    [name ? t("Paid to {name}", { name }) : refundedOf(bill) > 0 ? t("Paid, after refunds") : t("Paid"), paid],
     [dotted(name, authorisedLabel(bill.payments)), authorised],
     [t("Refund pending"), bill.refunding_minor ?? 0],
     [t("Refunded"), refundedOf(bill)],

@@ -1,6 +1,7 @@
 // The first step of opening a business: an account, the operator's approval if that is needed, and a name.
 import "./setup.css";
 import { read, write } from "@/api/client";
+import { staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { loginUrl, useSession } from "@/api/session";
 import type { Provider, Schemas } from "@/api/types";
@@ -9,6 +10,7 @@ import { formatDay, localZone } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { RadioGroup, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Loaded, Page } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { ZoneField } from "../parts/fields";
@@ -40,7 +42,7 @@ function BusinessForm({ signup: { may_open, application } }: { signup: Signup })
   return (
     <Section
       title={t("Your business")}
-      help={may_open ? undefined : t("The operator of this site approves each new business first.")}
+      help={may_open ? undefined : t("The operator of this site approves new owners first.")}
     >
       <Form onSubmit={may_open ? open : apply} submit={may_open ? t("Create my business") : t("Ask for approval")}>
         <RadioGroup label={t("What kind of business is it?")} options={kindOptions()} {...bind("kind")} />
@@ -99,19 +101,41 @@ const Welcome = ({ needsApproval }: { needsApproval: boolean }) => (
   </Section>
 );
 
+/** The link in the approval's mail leads here again after the business was made. */
+function OpenBusiness({ signup, answer }: { signup: Signup; answer: string }) {
+  const { application } = signup;
+  const mine = useQuery(() => read("/v1/providers", { mine: true, partial: true }), []);
+  return (
+    <Loaded query={mine}>
+      {({ providers }) => {
+        const made = providers.find(({ name }) => name === application?.name);
+        return (
+          <>
+            {made ? (
+              <p class="notice info">
+                <Linked
+                  href={staffUrl(made)}
+                  text={t("You already have <a>{name}</a>. This form opens another business.", { name: made.name })}
+                />
+              </p>
+            ) : (
+              application?.state === "approved" && (
+                <p class="notice success">{t("You are approved.{answer}", { answer })}</p>
+              )
+            )}
+            <BusinessForm signup={made ? { ...signup, application: undefined } : signup} />
+          </>
+        );
+      }}
+    </Loaded>
+  );
+}
+
 function NextStep({ signup }: { signup: Signup }) {
   const { login } = useSession();
   const { policy, may_open, application } = signup;
   const answer = application?.answer ? ` ${t("The operator wrote: “{answer}”", { answer: application.answer })}` : "";
-  if (may_open)
-    return (
-      <>
-        {application?.state === "approved" && (
-          <p class="notice success">{t("You are approved.{answer}", { answer })}</p>
-        )}
-        <BusinessForm key="open" signup={signup} />
-      </>
-    );
+  if (may_open) return <OpenBusiness signup={signup} answer={answer} />;
   if (!login && policy !== "closed") return <Welcome needsApproval={policy === "approval"} />;
   if (policy !== "approval" || application?.state === "approved")
     return (
