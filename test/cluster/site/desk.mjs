@@ -344,7 +344,7 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await button (page, "New invoice").click ();
   await field (page, "Company or name").fill ("Daly Tools Ltd");
   await field (page, "Address").fill ("4 Mill Road\nLeeds");
-  for (const payment of [0, 1]) await page.getByLabel ("This buyer's").nth (payment).check ();
+  await button (page, "Issue invoice for £179.00").waitFor ();
   await checkPage (page, "desk-invoice");
   await button (page, "Issue invoice for £179.00").click ();
   const [invoice] = await Promise.all ([page.context ().waitForEvent ("page"), link (page, "Print invoice 1").click ()]);

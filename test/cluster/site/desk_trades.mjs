@@ -123,7 +123,7 @@ task ("S7: the desk records a transfer after a cancellation, and a tip after a c
   await pay (left);
   for (const step of ["check-in", "check-out"]) await act (left, step);
   const page = await inn.open (`/bookings/${cancelled.id}`);
-  await button (page, "Record a transfer or a tip").click ();
+  await button (page, "Record a transfer").click ();
   await field (page, "Amount received").fill ("180");
   await page.getByLabel ("Bank transfer").check ();
   await button (page, "Record £180.00 by bank transfer").click ();

@@ -178,7 +178,7 @@ task ("N4: passwords work while the provider hangs, is down or names another iss
   assert.ok (!waiting.destroyed, "the same gateway still waits");
   await timedOut;
   provider.intercept = (_, response) => response.end (JSON.stringify ({ issuer: site }));
-  await refused (page, UNAVAILABLE, "names another issuer");
+  await refused (page, REFUSED, "names another issuer");
   provider.intercept = request => request.socket.destroy ();
   await refused (page, UNAVAILABLE, /does not answer \((?!Timeout)/);
   await enter (page, { "E-mail or login": user.login, Password: password });
