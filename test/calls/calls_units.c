@@ -169,6 +169,7 @@ struct use {
     struct id offer;
     uint64_t number, begin, end;
     bool arrived; /* such a guest gets no room whose last guest is overdue */
+    uint64_t people;
 };
 #define NO_UNIT UINT64_MAX
 
@@ -183,7 +184,7 @@ static void add_uses (const struct unit_stay *stay, struct uses *uses)
         const struct unit_place *place = &stay->places[k];
         uint64_t next = k + 1 < stay->places_count ? place[1].since : stay->end;
         struct use use = {place->offer, NO_UNIT, place->since > stay->begin ? place->since : stay->begin,
-            next < stay->end ? next : stay->end, stay->arrived};
+            next < stay->end ? next : stay->end, stay->arrived, stay->people};
         for (size_t i = 0; use.begin < use.end && (i == 0 || i < place->numbers_count); i++) {
             use.number = place->numbers_count > 0 ? place->numbers[i] : NO_UNIT;
             maitre_assert (uses->count < CALLS_COUNT (uses->list));
@@ -286,6 +287,8 @@ static void check_not_forgotten (struct calls_shard *shard, const struct uses *u
     struct rows *rows = read_rows (shard, key_entity (TABLE_UNIT, &use.offer));
     if (use.arrived || use.end <= calls_hint_bucket (world, offer->bucket_kind, offer->slot_minutes) + 1)
         return;
+    if (offer->kind == OFFER_KIND_TABLE && offer->people > 0 && use.people > offer->people)
+        return; /* a table without a size of its own has that of its offer */
     for (use.number = 0; use.number < rows->count; use.number++) {
         const struct unit *unit = calls_decode (world, &unit_type, rows->values[use.number]);
         if (!unit->removed && !unit->walk_in && unit->least_people + unit->most_people == 0 &&

@@ -5,97 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "schemas/generated/tables.h"
-#include "schemas/generated/units.h"
-#include "test/support/restaurant_world.h"
-
-static struct id twos, fours;
-
-/* Each character names a table. The array is valid until the next call. */
-static struct bytes *names_of (const char *letters)
-{
-    static struct bytes names[8];
-    for (size_t i = 0; letters[i] != '\0'; i++)
-        names[i] = bytes_of (letters + i, 1);
-    return names;
-}
-
-static void add_table (const struct id *offer, const char *name, struct new_unit unit)
-{
-    unit.name = bytes_text (name);
-    struct units_add_request request = {.offer = *offer, .units = &unit, .units_count = 1};
-    assert_ok (world_call (w, METHOD_NUMBER_UNITS_ADD, &owner, &request));
-}
-
-/* Tables 1 and 2 seat two guests, and A and B three or four. */
-static int setup (void **state)
-{
-    restaurant_setup (state);
-    twos = table_offer (2, 0);
-    fours = table_offer (4, 0);
-    add_table (&twos, "1", (struct new_unit){0});
-    add_table (&twos, "2", (struct new_unit){0});
-    add_table (&fours, "A", (struct new_unit){.has_least_people = true, .least_people = 3});
-    add_table (&fours, "B", (struct new_unit){.has_least_people = true, .least_people = 3});
-    return 0;
-}
-
-static enum status combine_with (const char *tables, struct tables_combine_request request)
-{
-    request.provider = restaurant;
-    request.tables = names_of (tables);
-    request.tables_count = strlen (tables);
-    return world_call (w, METHOD_NUMBER_TABLES_COMBINE, &owner, &request);
-}
-
-static enum status combine (const char *tables)
-{
-    return combine_with (tables, (struct tables_combine_request){0});
-}
-
-/* With "", the node chooses the table. */
-static enum status seat (uint64_t people, const char *tables, struct id *id)
-{
-    struct tables_seat_request request = {.reservation = world_id (w),
-        .provider = restaurant,
-        .people = people,
-        .has_tables = tables[0] != '\0',
-        .tables = names_of (tables),
-        .tables_count = strlen (tables)};
-    *id = request.reservation;
-    return world_call (w, METHOD_NUMBER_TABLES_SEAT, &host, &request);
-}
-
-static enum status assign (const struct id *id, const char *tables)
-{
-    struct units_assign_request request = {
-        .reservation = *id, .units = names_of (tables), .units_count = strlen (tables)};
-    return world_call (w, METHOD_NUMBER_UNITS_ASSIGN, &host, &request);
-}
-
-/* The tables of the reservation's only stay, in alphabetical order. */
-static const char *tables_of (const struct id *id)
-{
-    static char letters[9];
-    struct reservation reservation = world_reservation (w, id);
-    size_t count = 0;
-    assert_int_equal (reservation.assignments_count, 1);
-    for (int letter = '0'; letter <= 'Z'; letter++)
-        for (size_t i = 0; i < reservation.assignments[0].units_count; i++)
-            if (reservation.assignments[0].units[i].data[0] == letter)
-                letters[count++] = (char) letter;
-    letters[count] = '\0';
-    return letters;
-}
-
-/* Books what avail.FindTable names for seven o'clock. */
-static const char *reserve_table (uint64_t people, struct id *id)
-{
-    struct avail_find_table_reply found = find_table (&alice, people, SEVEN * SLOT_MS);
-    assert_true (found.has_table);
-    assert_ok (book (&alice, found.table.item, id));
-    return tables_of (id);
-}
+#include "test/support/joins_world.h"
 
 /* ---- combinations */
 
@@ -370,74 +280,6 @@ static void test_services_joins__the_search_finds_a_table_exactly_when_one_can_b
 
 /* ---- overbooking, and changes to the offers */
 
-static enum status change_offer (const struct id *offer, struct patch_offer_request patch)
-{
-    patch.offer = *offer;
-    return world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &owner, &patch);
-}
-
-static void allow_overbooking (const struct id *offer, uint64_t parties)
-{
-    assert_ok (change_offer (offer,
-        (struct patch_offer_request){.has_policy = true, .policy = {.has_overbooking = true, .overbooking = parties}}));
-}
-
-static void test_services_joins__kept_tables_do_not_add_to_the_overbooking (void **state)
-{
-    (void) state;
-    struct id id;
-    add_table (&twos, "V", (struct new_unit){.has_walk_in = true, .walk_in = true});
-    add_table (&twos, "W", (struct new_unit){.has_walk_in = true, .walk_in = true});
-    allow_overbooking (&twos, 1);
-    for (uint64_t left = 3; left > 0; left--) {
-        assert_int_equal (world_bucket (w, &twos, NOW + 1).free, left);
-        assert_ok (book (&alice, party_item (&twos, NOW + 1, 4, 2), &id));
-    }
-    assert_string_equal (tables_of (&id), "");
-    assert_cannot (book (&alice, party_item (&twos, NOW + 1, 4, 2), NULL), "SOLD_OUT");
-    assert_ok (seat (2, "", &id));
-    assert_ok (seat (2, "", &id));
-}
-
-static void test_services_joins__joined_tables_do_not_add_to_the_overbooking (void **state)
-{
-    (void) state;
-    struct id id;
-    struct reserve_item couples = party_item (&twos, SEVEN, 6, 4);
-    assert_ok (combine ("1A"));
-    assert_ok (combine ("2B"));
-    allow_overbooking (&twos, 2);
-    for (int i = 0; i < 2; i++)
-        assert_ok (book (&alice, party_item (&fours, SEVEN, 6, 6), NULL));
-    couples.has_quantity = true;
-    couples.quantity = couples.people = 3;
-    assert_cannot (book (&alice, couples, NULL), "SOLD_OUT");
-    couples.quantity = 2;
-    assert_ok (book (&alice, couples, &id));
-    assert_int_equal (world_bucket (w, &twos, SEVEN).free, 0);
-    assert_cannot (book (&bob, party_item (&twos, SEVEN + 5, 2, 2), NULL), "SOLD_OUT");
-    couples.quantity = 1;
-    couples.people = 2;
-    assert_ok (world_move (w, &alice, &id, &couples, 1));
-    assert_int_equal (world_bucket (w, &twos, SEVEN).free, 1);
-    assert_ok (book (&bob, party_item (&twos, SEVEN + 5, 2, 2), NULL));
-    couples.count = 7;
-    assert_ok (world_move (w, &host, &id, &couples, 1)); /* it does not count against itself */
-}
-
-static void test_services_joins__tables_that_are_free_for_a_while_do_not_add_to_the_overbooking (void **state)
-{
-    (void) state;
-    assert_ok (combine ("12"));
-    allow_overbooking (&twos, 1);
-    assert_ok (book (&alice, party_item (&twos, SEVEN, 2, 4), NULL));
-    assert_ok (book (&alice, party_item (&twos, SEVEN + 4, 2, 4), NULL));
-    assert_ok (book (&alice, party_item (&twos, SEVEN, 4, 2), NULL));
-    /* Both tables are free between the two parties of four, but a third one can still take them. */
-    assert_cannot (book (&alice, party_item (&twos, SEVEN + 2, 4, 2), NULL), "SOLD_OUT");
-    assert_ok (book (&alice, party_item (&twos, SEVEN + 2, 2, 4), NULL));
-}
-
 static void test_services_joins__an_offer_that_lends_a_table_keeps_its_slots (void **state)
 {
     (void) state;
@@ -577,9 +419,6 @@ int main (void)
         TEST (test_services_joins__a_no_show_frees_joined_tables_and_can_be_cancelled),
         TEST (test_services_joins__covers_count_each_quarter_hour),
         TEST (test_services_joins__the_search_finds_a_table_exactly_when_one_can_be_booked),
-        TEST (test_services_joins__kept_tables_do_not_add_to_the_overbooking),
-        TEST (test_services_joins__joined_tables_do_not_add_to_the_overbooking),
-        TEST (test_services_joins__tables_that_are_free_for_a_while_do_not_add_to_the_overbooking),
         TEST (test_services_joins__an_offer_that_lends_a_table_keeps_its_slots),
         TEST (test_services_joins__a_lent_table_has_no_lock_of_its_own),
         TEST (test_services_joins__a_party_that_has_begun_extends_at_the_same_tables),

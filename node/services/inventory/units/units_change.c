@@ -1,6 +1,7 @@
 /* Edits of reservations' stays: putting them on the boards, and writing the result. */
 #include "node/services/inventory/units/units_board.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/inventory/units/load.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
@@ -261,6 +262,12 @@ static size_t write_bystander (struct units_stay *first, uint32_t done)
     return count;
 }
 
+static void wake_waiting_list (struct units_board *board, const struct id *offer, void *user)
+{
+    (void) user;
+    counter_freed (board->change->call, offer);
+}
+
 static size_t write_board (struct units_board *board)
 {
     struct service_call *call = board->change->call;
@@ -281,7 +288,7 @@ static size_t write_board (struct units_board *board)
     if (board->freed_end > 0 && units_are_tables (&board->head) && !id_is_zero (&board->head.quota))
         counter_freed_provider (call, &board->head.provider); /* the tables may have been lent */
     if (moved > 0 || board->freed_end > 0)
-        units_tables_wake (board);
+        units_tables_partners (board, wake_waiting_list, NULL);
     return moved;
 }
 
@@ -298,6 +305,23 @@ static size_t write_change (struct units_change *change)
     return moved;
 }
 
+/* The search knows only the tables of one offer. Returns the steps that it took. */
+static size_t join_overbooked (struct service_call *call, const struct id *reservation)
+{
+    size_t mark = call->arena->used, steps = 0;
+    for (bool is_seated = true; is_seated && steps < UNITS_CHANGE_STEPS_MAX; call->arena->used = mark) {
+        struct unit_booking booking;
+        units_booking_load (call, reservation, &booking);
+        struct units_change *change = units_change_new (call);
+        (void) units_change_edit (change, reservation, &booking);
+        is_seated = units_join_seat_overbooked (change) && units_change_solve (change) && units_settle (change, false);
+        if (is_seated)
+            (void) write_change (change);
+        steps += change->steps;
+    }
+    return steps;
+}
+
 /* Returns the steps that it took. */
 static size_t assign_overbooked (struct service_call *call, const struct id *reservation)
 {
@@ -305,11 +329,12 @@ static size_t assign_overbooked (struct service_call *call, const struct id *res
     struct unit_booking booking;
     units_booking_load (call, reservation, &booking);
     struct units_change *change = units_change_new (call);
-    bool improves = false;
+    bool improves = false, has_tables = false;
     (void) units_change_edit (change, reservation, &booking);
     (void) units_change_solve (change);
     for (struct units_board *board = change->boards; board != NULL; board = board->next) {
         units_board_time (board);
+        has_tables = has_tables || units_are_tables (&board->head);
         for (const struct units_stay *stay = board->stays; stay != NULL;
              stay = stay->next) /* a guest who is due out has slept elsewhere */
             improves = improves || (stay->place != NULL && stay->place->overbooked && stay->now.units.count > 0 &&
@@ -319,7 +344,7 @@ static size_t assign_overbooked (struct service_call *call, const struct id *res
         (void) write_change (change);
     size_t steps = change->steps;
     call->arena->used = mark;
-    return steps;
+    return steps + (has_tables ? join_overbooked (call, reservation) : 0);
 }
 
 void units_offer_room (struct service_call *call, const struct id *offer, uint64_t begin, uint64_t end)
@@ -339,23 +364,44 @@ void units_offer_room (struct service_call *call, const struct id *offer, uint64
     call->for_portal = was_for_portal;
 }
 
+/* Where overbooked stays may fit after a change. */
+struct rooms {
+    size_t count;
+    struct room {
+        struct id offer;
+        uint64_t begin, end;
+    } list[ROOMS_MAX];
+};
+
+/* Adds the buckets that the board has freed to those of the offer. */
+static void add_room (struct units_board *board, const struct id *offer, void *user)
+{
+    struct rooms *rooms = user;
+    for (struct room *room = rooms->list; room < rooms->list + rooms->count; room++)
+        if (id_equal (&room->offer, offer)) {
+            room->begin = amount_min (room->begin, board->freed_begin);
+            room->end = amount_max (room->end, board->freed_end);
+            return;
+        }
+    if (rooms->count < ROOMS_MAX)
+        rooms->list[rooms->count++] = (struct room){*offer, board->freed_begin, board->freed_end};
+}
+
 size_t units_change_commit (struct units_change *change)
 {
     struct service_call *call = change->call;
-    struct {
-        struct id offer;
-        uint64_t begin, end;
-    } rooms[ROOMS_MAX];
-    size_t moved = write_change (change), count = 0;
+    struct rooms rooms;
+    size_t moved = write_change (change);
     move_all_stock (change, NULL);
-    for (const struct units_board *board = change->boards; board != NULL && count < ROOMS_MAX; board = board->next)
-        if (board->freed_end > 0) {
-            rooms[count].offer = board->head.offer;
-            rooms[count].begin = board->freed_begin;
-            rooms[count++].end = board->freed_end;
-        }
+    rooms.count = 0;
+    for (struct units_board *board = change->boards; board != NULL; board = board->next)
+        if (board->freed_end > 0)
+            add_room (board, &board->head.offer, &rooms);
+    for (struct units_board *board = change->boards; board != NULL; board = board->next)
+        if (board->freed_end > 0)
+            units_tables_partners (board, add_room, &rooms);
     call->arena->used = (size_t) ((uint8_t *) change - call->arena->base); /* each search below needs as much memory */
-    for (size_t i = 0; i < count; i++)
-        units_offer_room (call, &rooms[i].offer, rooms[i].begin, rooms[i].end);
+    for (const struct room *room = rooms.list; room < rooms.list + rooms.count; room++)
+        units_offer_room (call, &room->offer, room->begin, room->end);
     return moved;
 }

@@ -338,6 +338,36 @@ struct units_change *units_join_edit_for (struct service_call *call, const struc
     return change;
 }
 
+static bool are_free (struct units_change *change, const struct unit_stay *stay, const struct joined_tables *tables)
+{
+    for (size_t i = 0; i < tables->tables_count; i++)
+        if (!units_board_is_free (units_board_of (change, &tables->tables[i].offer),
+                (uint32_t) tables->tables[i].number, stay->begin, stay->end))
+            return false;
+    return true;
+}
+
+bool units_join_seat_overbooked (struct units_change *change)
+{
+    const struct unit_booking *booking = &change->edits[0].after;
+    for (struct options options = {.stay = 0}; options.stay < booking->stays_count; options.stay++) {
+        const struct unit_stay *stay = &booking->stays[options.stay];
+        if (!stay->places->overbooked || stay->people == 0 || stay->places_count != 1 || stay->begin >= stay->end)
+            continue;
+        struct units_board *board = board_of_stay (change, options.stay);
+        units_board_time (board);
+        if (!units_are_tables (&board->head) || (stay->arrived && stay->end <= board->now))
+            continue;
+        list_options (change, &options);
+        for (size_t i = 0; i < options.count; i++)
+            if (are_free (change, stay, option_at (change, &options, i))) {
+                seat_at (change, options.stay, option_at (change, &options, i));
+                return true;
+            }
+    }
+    return false;
+}
+
 uint32_t units_join_rank (struct service_call *call, const struct units_demand *demand)
 {
     size_t mark = call->arena->used;

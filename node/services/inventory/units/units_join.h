@@ -68,8 +68,9 @@ void units_tables_left (
 /* Whether one of the offer's tables is in a combination with a table of another offer. */
 bool units_tables_span_offers (struct service_call *call, const struct offer_head *head);
 
-/* Lets the waiting lists of the offers that share combinations with the board's offer try again. */
-void units_tables_wake (struct units_board *board);
+/* Calls `visit` for each table of another offer that is in a combination with one of the board's. */
+void units_tables_partners (struct units_board *board,
+    void (*visit) (struct units_board *board, const struct id *partner, void *user), void *user);
 
 /* ---- units_seats.c */
 
@@ -95,6 +96,10 @@ void units_join_set (struct units_change *change, struct units_edit *edit, size_
 
 /* As units_edit_for, with a combination across offers where that is the best choice, or the host's. Not yet solved. */
 struct units_change *units_join_edit_for (struct service_call *call, const struct units_demand *demand);
+
+/* Before units_change_solve: gives one overbooked party of the first edit a combination across offers that is free.
+ * False if there is none. */
+bool units_join_seat_overbooked (struct units_change *change);
 
 /* The rank of the tables that a new reservation with a single stay would get. Precondition: it fits. */
 uint32_t units_join_rank (struct service_call *call, const struct units_demand *demand);

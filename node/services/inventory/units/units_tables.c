@@ -170,7 +170,8 @@ bool units_tables_span_offers (struct service_call *call, const struct offer_hea
     return spans;
 }
 
-void units_tables_wake (struct units_board *board)
+void units_tables_partners (struct units_board *board,
+    void (*visit) (struct units_board *board, const struct id *partner, void *user), void *user)
 {
     if (!units_are_tables (&board->head))
         return;
@@ -179,6 +180,6 @@ void units_tables_wake (struct units_board *board)
         const struct joined_tables *combination = &list->combinations[i];
         for (size_t k = 0; k < combination->tables_count && spans_offers (combination, &board->head.offer); k++)
             if (!id_equal (&combination->tables[k].offer, &board->head.offer))
-                counter_freed (board->change->call, &combination->tables[k].offer);
+                visit (board, &combination->tables[k].offer, user);
     }
 }
