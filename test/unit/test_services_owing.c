@@ -195,6 +195,29 @@ static void test_owing__a_member_without_money_books_but_sees_no_bill (void **st
         STATUS_OK);
 }
 
+static size_t count_payment_events (const struct principal *reader)
+{
+    struct events_read_reply reply;
+    size_t count = 0;
+    assert_int_equal (world_read (w, METHOD_NUMBER_EVENTS_READ, reader,
+                          &(struct events_read_request){.about = hotel, SET (oldest, true)}),
+        STATUS_OK);
+    world_reply (w, &events_read_reply_type, &reply);
+    assert_int_not_equal (reply.events_count, 0);
+    for (size_t i = 0; i < reply.events_count; i++)
+        count += reply.events[i].kind == FEED_KIND_PAYMENT;
+    return count;
+}
+
+static void test_owing__a_member_without_money_hears_of_no_payment (void **state)
+{
+    (void) state;
+    const struct principal clerk = clerk_without_money ();
+    (void) PAY (stay_of (1));
+    assert_int_not_equal (count_payment_events (&desk), 0);
+    assert_int_equal (count_payment_events (&clerk), 0);
+}
+
 static void test_owing__only_the_desk_resends_a_confirmation (void **state)
 {
     (void) state;
@@ -243,6 +266,7 @@ int main (void)
         TEST (test_owing__debtors_have_come_or_cancelled),
         TEST (test_owing__a_quote_says_what_goes_back),
         TEST (test_owing__a_member_without_money_books_but_sees_no_bill),
+        TEST (test_owing__a_member_without_money_hears_of_no_payment),
         TEST (test_owing__only_the_desk_resends_a_confirmation),
         TEST (test_owing__the_recount_finds_money_under_another_method),
     };

@@ -31,10 +31,13 @@ static unsigned rights_for (struct service_call *call, struct reading *reading, 
     return reading->rights;
 }
 
-/* The kitchen and the desk hear of orders, the desk of the rest. */
+/* The kitchen and the desk hear of orders, those who see money of payments, and the desk of the rest. */
 static bool may_see (struct service_call *call, struct reading *reading, uint64_t kind, const struct id *provider)
 {
-    return (rights_for (call, reading, provider) & (kind == FEED_KIND_ORDER ? RIGHT_ORDERS : RIGHT_BOOKINGS)) != 0;
+    const unsigned needed = kind == FEED_KIND_ORDER     ? RIGHT_ORDERS
+                            : kind == FEED_KIND_PAYMENT ? RIGHT_MONEY
+                                                        : RIGHT_BOOKINGS;
+    return (rights_for (call, reading, provider) & needed) != 0;
 }
 
 /* Couriers hear that there is an order, and how far it is: order.Get says the rest, of those that are theirs to see. */
