@@ -1,12 +1,13 @@
 // Portals' calendars on the web site, with a real worker and a portal on loopback.
 import assert from "node:assert/strict";
-import { service, worker } from "../worker/rig.mjs";
+import { service, until, worker } from "../worker/rig.mjs";
 import { account, api, checkPage, day, task, url, visit } from "./browser.mjs";
 
 let stays = [];
 const date = days => day (days).replaceAll ("-", "");
+const moment = at => Array.isArray (at) ? `:${date (at[0])}T${at[1]}0000Z` : `;VALUE=DATE:${date (at)}`;
 const portal = await service ((_, response) => response.end (["BEGIN:VCALENDAR", ...stays.flatMap (([uid, from, to, title = "Reserved"]) =>
-  ["BEGIN:VEVENT", `UID:${uid}`, `SUMMARY:${title}`, `DTSTART;VALUE=DATE:${date (from)}`, `DTEND;VALUE=DATE:${date (to)}`, "END:VEVENT"]),
+  ["BEGIN:VEVENT", `UID:${uid}`, `SUMMARY:${title}`, `DTSTART${moment (from)}`, `DTEND${moment (to)}`, "END:VEVENT"]),
 "END:VCALENDAR"].join ("\r\n")));
 await worker ("--calendars", portal);
 
@@ -118,4 +119,22 @@ task ("O5: an owner is warned before a colleague's portal link stops, and replac
   await button (page, "Replace").click ();
   await button (page, "Replace the link").click ();
   await page.getByText ("Your link has stopped").waitFor ({ state: "detached" });
+});
+
+task ("the page that the mail links to lists an event whose times overlap a booking", async () => {
+  const owner = await account (), { id } = await api ("POST", "/v1/providers", { kind: "conference_hall", name: "Barn", zone: "UTC" });
+  await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: owner.login, role: "owner" }] });
+  const hall = async (name, bucket_kind, time, use) => (await api ("POST", "/v1/offers", { provider: id, kind: "hall", name, price_minor: 9000,
+    currency: "GBP", bucket_kind, from: day (0) + time, to: day (30) + time, capacity: 1, use: { resources: ["Barn"], ...use } })).id;
+  const daily = await hall ("By day", "night", "", { day_period: { from_minute: 600, to_minute: 1080 } });
+  const hourly = await hall ("By hour", "hour", "T00:00:00Z");
+  await api ("POST", "/v1/reservations", { mode: "book", items: [{ offer: hourly, from: `${day (5)}T20:00:00Z`, to: `${day (5)}T21:00:00Z` }] });
+  stays = [["a", [5, 17], [5, 22]]];
+  await api ("POST", "/v1/calendars", { provider: id, offer: daily, name: "Hallfinder", url: `${portal}/barn.ics` });
+  const listed = async () => (await api ("GET", `/v1/providers/${id}/calendar-conflicts?overlaps=true`)).conflicts;
+  await until (async () => (await listed ()).length > 0, "the feed is fetched");
+  assert.equal ((await listed ())[0].kind, "overlaps");
+  const page = await visit (`/staff/${id}/calendars`, { user: owner });
+  await page.getByText ("its times overlap another booking").waitFor ();
+  assert.equal (await button (page, /^Dismiss Hallfinder/).count (), 0);
 });

@@ -63,9 +63,11 @@ function ConflictRow({ conflict }: { conflict: Conflict }) {
         <a class="button" href={staffUrl(provider, reservation ? `/bookings/${reservation}` : `/plan?day=${arrival}`)}>
           {reservation ? t("Open the booking") : t("Open the room plan")}
         </a>
-        <ActionButton label={t("Dismiss {stay}", { stay })} onClick={dismiss}>
-          {t("Dismiss")}
-        </ActionButton>
+        {conflict.kind !== "overlaps" && (
+          <ActionButton label={t("Dismiss {stay}", { stay })} onClick={dismiss}>
+            {t("Dismiss")}
+          </ActionButton>
+        )}
       </div>
     </li>
   );
@@ -75,7 +77,12 @@ export function ConflictList() {
   const { id: provider } = useProvider();
   const pages = usePages(
     async page_token => {
-      const page = await read("/v1/providers/{provider}/calendar-conflicts", { provider, page_size: 20, page_token });
+      const page = await read("/v1/providers/{provider}/calendar-conflicts", {
+        provider,
+        overlaps: true,
+        page_size: 20,
+        page_token,
+      });
       return { ...page, rows: page.conflicts };
     },
     [provider],
