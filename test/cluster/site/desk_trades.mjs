@@ -115,6 +115,10 @@ task ("S7: the desk lists who owes money, and resends a link", async () => {
   const [request] = await Promise.all ([page.waitForRequest (one => one.method () === "PATCH"), button (page, "Resend the link").click ()]);
   await told (page, "The link is on its way to ann@example.com.");
   assert.deepEqual ([request.url ().endsWith (booking.id), request.postDataJSON ()], [true, { resend: true }]);
+  const imported = await inn.book ("Eve Marsh", 8, 9, { contact: { email: "eve@example.com" }, imported: true });
+  await page.goto (`/staff/${inn.id}/bookings/${imported.id}`);
+  await link (page, "eve@example.com").waitFor ();
+  assert.equal (await button (page, "Resend the link").count (), 0, "an imported booking gets no confirmation");
 });
 
 task ("S7: the desk records a transfer after a cancellation, and a tip after a check-out", async () => {

@@ -75,8 +75,9 @@ export function Guest({ booking }: { booking: Booking }) {
   const [editing, setEditing] = useState(false);
   const { contact: { name, telephone, email = booking.email } = {}, note, metadata } = booking;
   const { id, whole, state, stage, items, own } = booking;
-  // Of a joint booking, only the first business sends the confirmation.
-  const mayResend = email && !whole && own[0] === items[0] && (state === "confirmed" || stage === "requested");
+  // Of a joint booking, only the first business sends the confirmation. An imported booking has none.
+  const mayResend =
+    email && !booking.imported && !whole && own[0] === items[0] && (state === "confirmed" || stage === "requested");
   const resend = async () => {
     await write("patch", "/v1/reservations/{id}", { id }, { resend: true });
     toast(t("The link is on its way to {email}.", { email }));
