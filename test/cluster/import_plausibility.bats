@@ -223,6 +223,16 @@ hotel() {
   matches 'wrote 0 |*The name of the guest*' "$(import reserve)"
 }
 
+@test "an exported list is read again after goodwill" {
+  hotel Twin,101
+  rows Reference,Guest,Arrival,Nights,Total,Paid "A1,Al,$(day 1),1,100,100"
+  import reserve
+  maitre pay refund Al --amount "EUR 10.00"
+  maitre reserve list --csv >file.csv
+  grep 'Adjustment to the bill' file.csv
+  same 'wrote 0 | lines : The file is read as an export of maitred.' "$(import reserve)"
+}
+
 @test "surnames in further columns are asked about, and do not make another guest" {
   hotel Twin,101 Twin,102
   local parts=(--column Xa=name_part --column Xb=name_part)

@@ -14,7 +14,9 @@
 #define OFFER_CHOICES_MAX 50
 #define NOTE_BYTES_MAX 3000
 #define REFERENCE_BYTES_MAX 200
-#define EXPORTED_REST "Extras, charges and discounts" /* the row that maitre reserve list --csv adds */
+/* The rows that maitre reserve list --csv adds to a booking's items. */
+#define EXPORTED_REST "Extras, charges and discounts"
+#define EXPORTED_ADJUSTMENT "Adjustment to the bill"
 
 static bool says (const struct job *job, const struct booking *booking, enum meaning meaning)
 {
@@ -329,7 +331,8 @@ static bool read_stay (struct job *job, struct booking *booking)
     struct bytes reference;
     if (!cell_row_has_data (job, row, !columns_is_date (cell_of (job, row, MEANING_ARRIVAL))) || !is_booking (job, row))
         return false;
-    if (strcmp (cell_of (job, row, MEANING_OFFER), EXPORTED_REST) == 0) {
+    const char *offer = cell_of (job, row, MEANING_OFFER);
+    if (strcmp (offer, EXPORTED_REST) == 0 || strcmp (offer, EXPORTED_ADJUSTMENT) == 0) {
         report_add (job, "skipped", row, "extras, charges and discounts, which are not imported");
         return false;
     }
