@@ -193,10 +193,12 @@ teardown() {
 @test "a stolen machine loses its keys and its place, and may start over once it is back" {
   local keys='maitre auth api-key list --json | jq -c "[.keys[] | select(.revoked | not) | .name | select(test(\"node 4\"))] | length"'
   same 3 "$(on 2 "$keys")" "keys of node 4"
+  on 3 'maitred setup --monitor 0.0.0.0'
   on 2 'maitred setup --revoke-keys 4; maitre node forbid 4'
   same 0 "$(on 2 "$keys")" "keys of node 4"
   until_true 30 on 2 'maitred setup --invite --replaces 4 >/mnt/shared/invitation'
   on 3 'eval "$(grep ^sudo /mnt/shared/invitation) --start-over --yes"'
+  on 3 'grep -A 3 ^metrics /etc/maitred/node-[0-9]*.conf | grep -F 0.0.0.0:'
   until_true 60 on 3 'maitre cluster status | grep "any one node"'
 }
 

@@ -199,6 +199,7 @@ stage_install() {
   fi
   note_remove admin-password
   note_remove admin-link
+  note_remove monitor
   note_remove replaced-keys
   note_remove restored
   [ -z "${given[restore]:-}" ] || note_set restored "$(backup_digest)"
