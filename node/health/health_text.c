@@ -287,8 +287,7 @@ void health_describe (const struct health_facts *facts, const struct health_prob
     else if (problem->kind == HEALTH_GATEWAY_DOWN)
         describe_gateways (facts, text);
     else if (problem->kind == HEALTH_MAIL_FAILING)
-        snprintf (
-            message, size, "Some mail has failed three times or more, or many addresses were refused within an hour.");
+        snprintf (message, size, "Some mail has failed three times or more.");
     else if (problem->kind == HEALTH_PAYMENTS_FAILING)
         snprintf (message, size, "Some card payments or refunds are stuck, or keep failing.");
     else if (problem->kind == HEALTH_CALENDARS_FAILING)
