@@ -140,6 +140,8 @@ static int take_number (struct nemesis_options *options, int option)
     case 'p':
         options->port = (uint32_t) value;
         break;
+    default:
+        return wrong ("unknown option", "");
     }
     return 0;
 }
@@ -202,8 +204,9 @@ static int take_word (struct nemesis_options *options, int option)
         return nemesis_path (options->dir, optarg, "") ? 0 : NEMESIS_USAGE;
     case 'b':
         return set_bin (options, optarg);
+    default:
+        return wrong ("unknown option", "");
     }
-    return wrong ("unknown option", "");
 }
 
 static int parse (int argc, char **argv, struct nemesis_options *options)

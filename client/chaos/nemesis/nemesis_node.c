@@ -214,7 +214,7 @@ static void last_line (struct nemesis *run, uint32_t node, char *out, size_t siz
     if (file == NULL)
         return;
     if (fseek (file, -(long) sizeof tail + 1, SEEK_END) != 0)
-        rewind (file);
+        (void) fseek (file, 0, SEEK_SET); /* it is shorter */
     size_t len = fread (tail, 1, sizeof tail - 1, file);
     fclose (file);
     while (len > 0 && tail[len - 1] == '\n')

@@ -62,9 +62,9 @@ static void parse (struct sheet *sheet, const char *text, size_t rows_max)
 /* The length of the quoted cell at the start of a line, or 0 if there is none or it goes on in the next line. */
 static size_t quoted_len (const char *line, size_t len)
 {
-    for (size_t i = 1; line[0] == '"' && i < len; i++)
-        if (line[i] == '"' && line[++i] != '"')
-            return i;
+    for (size_t i = 1; line[0] == '"' && i < len; i += line[i] == '"' ? 2 : 1)
+        if (line[i] == '"' && line[i + 1] != '"')
+            return i + 1;
     return 0;
 }
 

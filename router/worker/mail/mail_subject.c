@@ -7,7 +7,8 @@ enum mail_word mail_subject (const struct mail_about *about)
 {
     if (mail_is_withdrawal (about))
         return MAIL_WORD_WITHDRAWN;
-    switch (about->has_new_unit ? MAIL_NEW_UNIT : about->news) {
+    const enum mail_news news = about->has_new_unit ? MAIL_NEW_UNIT : about->news;
+    switch (news) {
     case MAIL_CONFLICTS:
         return MAIL_WORD_CONFLICTS;
     case MAIL_DIGEST:
