@@ -216,6 +216,8 @@ bool placement_resize_foresee (struct placement *record, uint32_t shard_count, s
     struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
     bool regroups, fits = placement_take_rows (record, false, NULL, shard_count, arena) == PLACEMENT_FINE &&
                           placement_spread_follow_groups (&spread, arena);
+    if (fits && placement_rows_fit (shard_count, PLACEMENT_FACTOR_HIGH))
+        fits = placement_rows_widen (record, shard_count, PLACEMENT_FACTOR_HIGH, arena);
     for (uint32_t step = 0; fits && step < STEPS_MAX &&
                             count_unplanned (record, shard_count, true) + count_regrouped (record, shard_count) > 0;
          step++)

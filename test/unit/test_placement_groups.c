@@ -224,6 +224,19 @@ static void test_placement_groups__the_steps_after_a_removal_are_foreseen (void 
     assert_in_range (settle (), foreseen, foreseen + 2);
 }
 
+static void test_placement_groups__five_replicas_of_the_system_shard_are_foreseen (void **state)
+{
+    struct placement_row row;
+    (void) state;
+    set_up_with (4, 3, SHARDS);
+    assert_int_equal (invite (5, 1000), PLACEMENT_FINE);
+    assert_int_equal (join_in (5, NULL), PLACEMENT_FINE);
+    struct placement copy = record;
+    assert_true (placement_resize_foresee (&copy, shards, &arena));
+    placement_row_get (&copy, shards, 0, &row);
+    assert_int_equal (row.count, 5);
+}
+
 static void test_placement_groups__a_new_factor_gets_new_groups (void **state)
 {
     (void) state;
@@ -345,6 +358,7 @@ int main (void)
         cmocka_unit_test (test_placement_groups__a_cluster_regroups_and_goes_back),
         cmocka_unit_test (test_placement_groups__a_removal_during_a_step_costs_no_zone),
         cmocka_unit_test (test_placement_groups__the_steps_after_a_removal_are_foreseen),
+        cmocka_unit_test (test_placement_groups__five_replicas_of_the_system_shard_are_foreseen),
         cmocka_unit_test (test_placement_groups__a_new_factor_gets_new_groups),
         cmocka_unit_test (test_placement_groups__a_machine_that_takes_a_place_takes_its_group),
         cmocka_unit_test (test_placement_groups__a_recovery_refills_rows_within_groups),
