@@ -93,7 +93,7 @@ static const char *groups_obstacle (void)
     const struct placement *record = history_placement ();
     if (record->paused)
         return NULL;
-    if (record->scatters || (fleet.groups && !record->has_rows))
+    if (record->scatters || (fleet.groups && !record->has_rows && fleet.nodes_count >= fleet.replication))
         return "the record lacks a step into groups or out of them";
     for (uint32_t shard = 1; shard < fleet.shards_count && record->has_groups; shard++) {
         const struct raft_configuration *members = &history_of (shard)->members;

@@ -93,13 +93,21 @@ static void choose_lost (uint32_t shard)
     }
 }
 
+static bool majority_survives (const struct raft_configuration *members, enum raft_member_role role)
+{
+    uint32_t voters = 0, left = 0;
+    for (uint32_t i = 0; i < members->count; i++)
+        if ((members->members[i].roles & role) != 0) {
+            voters++;
+            left += !is_lost (members->members[i].node);
+        }
+    return voters == 0 || 2 * left > voters;
+}
+
 static bool system_shard_survives (void)
 {
     const struct raft_configuration *members = &history_of (0)->members;
-    uint32_t left = 0;
-    for (uint32_t i = 0; i < members->count; i++)
-        left += !is_lost (members->members[i].node);
-    return 2 * left > members->count;
+    return majority_survives (members, RAFT_VOTER) && majority_survives (members, RAFT_VOTER_OLD);
 }
 
 static void lose_nodes (struct sim_client *client)
