@@ -44,8 +44,9 @@ static void submit (
     const bool foreseen =
         (changes || reply.moves > 0) && placement_resize_foresee (&after, core->config.shards, &core->arena);
     const bool begins = changes && foreseen;
-    /* A refusal that the system shard has stored would outlast the return of the nodes. */
-    if (verdict == PLACEMENT_NODES_DOWN || (verdict != PLACEMENT_FINE && request->dry_run)) {
+    /* A refusal that the system shard has stored would outlast the return of the nodes. It may give that one
+     * in place of any other that is foreseen here, because its record can be newer. */
+    if (verdict != PLACEMENT_FINE && (request->has_down || request->dry_run)) {
         joining_refuse (membership, call, verdict);
     } else if (begins && (reply.replication == PLACEMENT_FACTOR_HIGH || request->has_groups) &&
                !moves_have_room (membership, &after, text)) {

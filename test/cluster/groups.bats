@@ -110,3 +110,15 @@ first_of_group() { maitre cluster members --json | jq "[.nodes[] | select(.group
   load_ends_well
   verified 200
 }
+
+# bats test_tags=long
+@test "no refusal of a replication factor is stored while a node is down" {
+  local request
+  cluster_new 3
+  cluster kill 3
+  is_seen_down() { maitre cluster members --node 1 --json | grep -qi dead; }
+  until_true 60 is_seen_down
+  request=$(printf '%012x00000000%012x' "$(date +%s%3N)" 1)
+  refused 4 TOO_FEW_NODES call cluster.SetReplication '{"replication":5}' --request-id "$request" --node 1
+  maitre call cluster.SetReplication '{"replication":3}' --request-id "$request" --node 1 # the id is still unused
+}
