@@ -145,13 +145,25 @@ const void *sim_client_call (
     return self->value = status == MAITRE_OK ? sim_client_decode (method, self->answer.body) : NULL;
 }
 
+/* A change of members is refused until the operator has replaced a lost node, which it cannot do while it insists. */
+static bool waits_for_lost_node (const struct sim_client *self, uint32_t method)
+{
+    bool is_any_lost = false;
+    FOR_EACH_NODE (node)
+        is_any_lost = is_any_lost || (node->is_lost && !node->retired);
+    return is_any_lost &&
+           (method == METHOD_NUMBER_CLUSTER_REMOVE_NODE || method == METHOD_NUMBER_CLUSTER_SET_REPLICATION) &&
+           strcmp (self->answer.reason, "NODE_NOT_REACHED") == 0;
+}
+
 const void *sim_client_insist (struct sim_client *self, uint32_t method, const void *request)
 {
     for (struct id id = sim_client_new_id (0);; os_sleep (100 * SIM_MS)) {
         const void *reply = sim_client_call (self, method, request, 0, &id);
         if (strncmp (self->answer.reason, "REQUEST_", strlen ("REQUEST_")) == 0) /* its time is too early or too late */
             id = sim_client_new_id (0);
-        else if (!sim_client_is_outage (&self->answer) && strstr (self->answer.reason, "TOKEN") == NULL)
+        else if ((!sim_client_is_outage (&self->answer) && strstr (self->answer.reason, "TOKEN") == NULL) ||
+                 waits_for_lost_node (self, method))
             return reply;
     }
 }
