@@ -44,8 +44,8 @@ static void submit (
     const bool foreseen =
         (changes || reply.moves > 0) && placement_resize_foresee (&after, core->config.shards, &core->arena);
     const bool begins = changes && foreseen;
-    /* A refusal that the system shard has stored would outlast the return of the nodes. It may give that one
-     * in place of any other that is foreseen here, because its record can be newer. */
+    /* A leader of release 0.5.0 stores the refusal that nodes are down, which then outlasts their return. It may give
+     * that one in place of any other that is foreseen here, because its record can be newer. */
     if (verdict != PLACEMENT_FINE && (request->has_down || request->dry_run)) {
         joining_refuse (membership, call, verdict);
     } else if (begins && (reply.replication == PLACEMENT_FACTOR_HIGH || request->has_groups) &&

@@ -119,21 +119,28 @@ static void test_services_cluster__from_the_first_word_to_the_last_move (void **
 
 /* ---- joining and leaving */
 
-static enum status join_in (uint64_t roles, uint8_t secret)
+static struct first_placement three_nodes (void)
 {
-    static const uint8_t key[32], places[6] = {1, 2, 3, 2, 3, 1};
+    static const uint8_t places[6] = {1, 2, 3, 2, 3, 1};
     static struct placed_member members[3];
-    struct principal caller = world_principal (5, roles);
     for (uint64_t i = 0; i < 3; i++)
         members[i] = (struct placed_member){.node = i + 1,
             .state = STANDING_MEMBER,
             .client_endpoint = BYTES_LITERAL ("a"),
             .peer_endpoint = BYTES_LITERAL ("b"),
             .gossip_endpoint = BYTES_LITERAL ("c")};
+    return (struct first_placement){
+        .members = members, .members_count = 3, .replication = 3, .nodes = bytes_of (places, 6)};
+}
+
+static enum status join_in (uint64_t roles, uint8_t secret)
+{
+    static const uint8_t key[32];
+    struct principal caller = world_principal (5, roles);
     struct join_request request = {.has_hash = true,
         .hash = {{secret}},
         .has_first = true,
-        .first = {.members = members, .members_count = 3, .replication = 3, .nodes = bytes_of (places, 6)},
+        .first = three_nodes (),
         .client_endpoint = BYTES_LITERAL ("d"),
         .peer_endpoint = BYTES_LITERAL ("e"),
         .gossip_endpoint = BYTES_LITERAL ("f"),
@@ -224,6 +231,28 @@ static void test_services_cluster__a_replacement_goes_on_while_log_time_lags (vo
     assert_int_equal (world_call_as (&rig, METHOD_NUMBER_CLUSTER_BIND_FOLDER, &node, &id, &request, none), STATUS_OK);
 }
 
+static void test_services_cluster__stores_no_refusal_that_asks_for_a_retry (void **state)
+{
+    (void) state;
+    const struct principal admin = world_admin ();
+    const struct id id = world_id (&rig);
+    const struct bytes none = {0};
+    uint64_t down = 3;
+    struct set_replication_request request = {.has_groups = true,
+        .groups = true,
+        .has_first = true,
+        .first = three_nodes (),
+        .has_down = true,
+        .down = &down,
+        .down_count = 1};
+    assert_int_equal (
+        world_call_as (&rig, METHOD_NUMBER_CLUSTER_SET_REPLICATION, &admin, &id, &request, none), STATUS_UNAVAILABLE);
+    request.has_down = false;
+    request.down_count = 0;
+    assert_int_equal (
+        world_call_as (&rig, METHOD_NUMBER_CLUSTER_SET_REPLICATION, &admin, &id, &request, none), STATUS_OK);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -236,6 +265,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_cluster__a_node_leaves_if_enough_are_left, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_services_cluster__a_replacement_goes_on_while_log_time_lags, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_services_cluster__stores_no_refusal_that_asks_for_a_retry, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -14,6 +14,7 @@ bool cluster_refused (struct service_call *call, enum placement_verdict verdict)
     char *message = service_alloc (call, PLACEMENT_MESSAGE_BYTES);
     placement_explain (&record, verdict, message);
     service_refuse (call, objection->status, objection->reason, message, NULL);
+    call->in_doubt = objection->status == STATUS_UNAVAILABLE; /* not recorded, so that the retry can succeed */
     return true;
 }
 
@@ -189,7 +190,6 @@ void cluster_open_shards_apply (struct service_call *call)
     struct placement record = cluster_record_load (call);
     uint64_t before = count_closed (&record);
     if (request->recovery != record.recovery.number) {
-        call->in_doubt = true; /* so it is not recorded, and the same request id can succeed */
         cluster_refused (call, PLACEMENT_OUTDATED);
         return;
     }
