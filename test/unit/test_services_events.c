@@ -405,6 +405,15 @@ static void test_services_events__couriers_hear_of_the_orders_of_their_provider 
     assert_int_equal (reply.events_count, 1);
     assert_int_equal (reply.events[0].order_state, ORDER_STATE_ACCEPTED);
     assert_false (reply.events[0].has_customer || reply.events[0].has_actor);
+    struct order_advance_request cancel = {.order = order.order, .event = ORDER_EVENT_KIND_CANCEL};
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_ADVANCE, &ann, &cancel), STATUS_OK);
+    assert_int_equal (read_as (w, &rider, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 2);
+    request.about = cancel.order = order.order = world_id (w); /* this one is never accepted */
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_PLACE, &ann, &order), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_ADVANCE, &ann, &cancel), STATUS_OK);
+    assert_int_equal (read_as (w, &rider, &request), STATUS_OK);
+    assert_int_equal (reply.events_count, 0);
     world_close (w);
     (void) state;
 }

@@ -40,12 +40,29 @@ static bool may_see (struct service_call *call, struct reading *reading, uint64_
     return (rights_for (call, reading, provider) & needed) != 0;
 }
 
+/* An order can be cancelled before or after it is accepted, and only its history tells which. */
+static bool is_accepted (struct service_call *call, const struct feed_event *event)
+{
+    if (event->order_state != ORDER_STATE_CANCELLED)
+        return event->order_state != ORDER_STATE_PLACED && event->order_state != ORDER_STATE_DECLINED &&
+               event->order_state != ORDER_STATE_EXPIRED;
+    const size_t mark = call->arena->used;
+    const struct key key = key_entity (TABLE_ORDER, &event->entity);
+    struct order order = {0};
+    bool accepted = false;
+    (void) service_load (call, &key, &order_type, &order);
+    for (size_t i = 0; i < order.history_count; i++)
+        accepted = accepted ||
+                   (order.history[i].state != ORDER_STATE_PLACED && order.history[i].state != ORDER_STATE_CANCELLED);
+    call->arena->used = mark;
+    return accepted;
+}
+
 /* Couriers hear that there is an order, and how far it is: order.Get says the rest, of those that are theirs to see. */
 static bool may_deliver (struct service_call *call, struct reading *reading, const struct feed_event *event)
 {
-    return event->kind == FEED_KIND_ORDER && event->order_state != ORDER_STATE_PLACED &&
-           event->order_state != ORDER_STATE_DECLINED && event->order_state != ORDER_STATE_EXPIRED &&
-           (rights_for (call, reading, &event->providers[0]) & RIGHT_DELIVER) != 0;
+    return event->kind == FEED_KIND_ORDER && (rights_for (call, reading, &event->providers[0]) & RIGHT_DELIVER) != 0 &&
+           is_accepted (call, event);
 }
 
 static bool wants_visible (const struct events_read_request *request)
