@@ -353,6 +353,18 @@ static void test_account__takes_a_transfer_for_a_provider_that_has_left (void **
         hand_back (PAY (stay, SET (provider, hotel), SET (amount_minor, 11000), SET (advance, true))), 11000);
 }
 
+static void test_account__takes_that_transfer_from_a_clerk_of_both_providers (void **state)
+{
+    (void) state;
+    const struct id stay = book_jointly (today + 10);
+    const uint64_t bands_minor = bill (stay).due_minor - 11000;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    world_member (w, &band, &desk, MEMBER_ROLE_STAFF);
+    assert_int_equal (
+        hand_back (PAY (stay, SET (provider, hotel), SET (amount_minor, 11000), SET (advance, true))), 11000);
+    assert_int_equal (bill (stay).due_minor, bands_minor);
+}
+
 static void test_account__credits_a_firm_that_pays_a_reversed_invoice (void **state)
 {
     (void) state;
@@ -498,6 +510,7 @@ int main (void)
         TEST (test_account__divides_an_overpayment_among_an_invoices_bookings),
         TEST (test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left),
         TEST (test_account__takes_a_transfer_for_a_provider_that_has_left),
+        TEST (test_account__takes_that_transfer_from_a_clerk_of_both_providers),
         TEST (test_account__credits_a_firm_that_pays_a_reversed_invoice),
         TEST (test_account__keeps_a_tip_after_its_provider_has_left),
         TEST (test_account__takes_a_failed_card_refund_from_the_cash_takings),

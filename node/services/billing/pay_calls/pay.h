@@ -83,7 +83,7 @@ struct pay_ask pay_reported (
 
 /* ---- pay_about.c: what is paid for */
 
-#define PAY_PAYEES_MAX (RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX)
+#define PAY_PAYEES_MAX (RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX + RESERVATION_WITHDRAWN_COUNT_MAX)
 
 struct pay_about {
     struct id id;
@@ -94,6 +94,9 @@ struct pay_about {
     bool desk;                        /* he is of one of its providers, or an operator */
     struct id payees[PAY_PAYEES_MAX]; /* the providers of this shard that are or were to be paid; of a wallet none */
     size_t payees_count;
+    /* The providers that a request can name. Behind the payees come those of the caller that have withdrawn and have no
+     * bill, because a transfer can still reach them. */
+    size_t parties_count;
 };
 
 static inline struct folio_booking pay_about_booking (const struct pay_about *about)

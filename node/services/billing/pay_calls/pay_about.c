@@ -42,21 +42,29 @@ static void find_wallet (struct service_call *call, const struct id *id, struct 
     about->desk = service_is_operator (call);
 }
 
-/* Who was paid, and has nothing in the booking any more. */
+static void add_party (struct pay_about *about, const struct id *provider)
+{
+    for (size_t i = 0; i < about->parties_count; i++)
+        if (id_equal (&about->payees[i], provider))
+            return;
+    about->payees[about->parties_count++] = *provider;
+}
+
+/* The providers that have nothing in the booking any more. */
 static void add_former (struct service_call *call, struct pay_about *about)
 {
     struct bills bills;
-    if (!bills_load (call, &about->id, &bills))
-        return;
-    for (size_t i = 0; i < bills.bills_count; i++) {
-        size_t at = 0;
-        if (bills.bills[i].kind != about->kind && !PLANTED (ID_OF_BOOKING_TAKEN))
-            continue;
-        while (at < about->payees_count && !id_equal (&about->payees[at], &bills.bills[i].provider))
-            at++;
-        if (at == about->payees_count)
-            about->payees[about->payees_count++] = bills.bills[i].provider;
-    }
+    struct offer_head head;
+    about->parties_count = about->payees_count;
+    (void) bills_load (call, &about->id, &bills);
+    for (size_t i = 0; i < bills.bills_count; i++)
+        if (bills.bills[i].kind == about->kind || PLANTED (ID_OF_BOOKING_TAKEN))
+            add_party (about, &bills.bills[i].provider);
+    about->payees_count = about->parties_count;
+    for (size_t i = 0; i < about->reservation.withdrawn_count; i++)
+        if (offer_head_load (call, &about->reservation.withdrawn[i].offer, &head) &&
+            rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            add_party (about, &head.provider);
 }
 
 /* Money outlasts items. A provider that is owed a fee or was paid keeps its own bill, and the desk that made the
@@ -69,19 +77,9 @@ static void follow_payees (struct service_call *call, struct pay_about *about)
         about->desk = about->desk || (rights & RIGHT_BOOKINGS) != 0;
         about->customer = about->customer && (!only_made || (rights & RIGHT_FOR_OTHERS) != 0);
     }
-}
-
-/* A transfer can still reach a provider that has withdrawn unpaid. Nobody else sees its empty bill. */
-static void add_withdrawn (struct service_call *call, struct pay_about *about)
-{
-    for (size_t i = 0; i < about->reservation.withdrawn_count && !about->desk && !about->customer &&
-                       about->payees_count < PAY_PAYEES_MAX;
-         i++) {
-        struct offer_head head;
-        about->desk = offer_head_load (call, &about->reservation.withdrawn[i].offer, &head) &&
-                      rights_may (call, &head.provider, RIGHT_BOOKINGS);
-        if (about->desk)
-            about->payees[about->payees_count++] = head.provider;
+    if (!about->desk && !about->customer) { /* a caller who has no other bill to read gets an empty one */
+        about->desk = about->parties_count > about->payees_count;
+        about->payees_count = about->parties_count;
     }
 }
 
@@ -96,10 +94,8 @@ static void find (struct service_call *call, const struct id *id, uint64_t kind,
         find_wallet (call, id, about);
     else
         add_former (call, about);
-    if (about->kind == BILL_KIND_RESERVATION) {
+    if (about->kind == BILL_KIND_RESERVATION)
         follow_payees (call, about);
-        add_withdrawn (call, about);
-    }
 }
 
 void pay_about_bill (

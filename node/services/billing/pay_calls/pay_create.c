@@ -48,7 +48,7 @@ static bool choose_payee (struct service_call *call, const struct pay_create_req
     const struct pay_about *about, struct id *provider)
 {
     bool several = about->payees_count > 1 || about->reservation.has_parts;
-    for (size_t i = 0; i < about->payees_count; i++)
+    for (size_t i = 0; i < about->parties_count; i++)
         if (request->has_provider ? id_equal (&about->payees[i], &request->provider) : !several) {
             *provider = about->payees[i];
             return true;

@@ -16,7 +16,7 @@ bool pay_choose_provider (
             call, STATUS_NOT_FOUND, "NO_BOOKING", "there is no such reservation or order; check the id", "about");
         return false;
     }
-    for (size_t i = 0; i < about->payees_count; i++) {
+    for (size_t i = 0; i < (named != NULL ? about->parties_count : about->payees_count); i++) {
         if ((named != NULL && !id_equal (named, &about->payees[i])) ||
             !rights_may (call, &about->payees[i], RIGHT_BOOKINGS))
             continue;
