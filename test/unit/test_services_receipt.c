@@ -334,6 +334,24 @@ static void test_receipt__says_how_long_a_slot_is (void **state)
     assert_false (line.has_period);
 }
 
+static void test_receipt__counts_no_charge_among_the_nights_of_its_name (void **state)
+{
+    (void) state;
+    patch_offer ((struct patch_offer_request){
+        .offer = twin, .has_name = true, .name = BYTES_LITERAL ("Parking"), .has_tax_rate = true, .tax_rate = 2000});
+    struct id stay = book (&alice, &twin, today + 10, 2);
+    post_parking (&stay);
+    post_parking (&stay);
+    struct id payment = take_payment (&stay, PAY_WAY_CARD, 24400);
+    assert_string_equal (documents (&stay, 1), "+[2 Parking 22000@2000, 2 Parking 2400@2000]");
+    const struct receipt_line *lines = receipts_of (&stay).receipts[0].lines;
+    assert_true (lines[0].has_period && !lines[1].has_period);
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 1), STATUS_OK);
+    finish (&payment);
+    assert_string_equal (documents (&stay, 2), "-[1 Parking 11000@2000]");
+    assert_tax_of_invoice (&stay);
+}
+
 static void test_receipt__has_a_no_show_fee_in_place_of_the_stay (void **state)
 {
     (void) state;
@@ -510,6 +528,7 @@ int main (void)
         TEST (has_a_fee_at_the_rate_of_its_invoice),
         TEST (has_the_fee_of_a_provider_that_was_left),
         TEST (says_how_long_a_slot_is),
+        TEST (counts_no_charge_among_the_nights_of_its_name),
         TEST (has_a_no_show_fee_in_place_of_the_stay),
         TEST (has_no_tax_on_a_capture_that_came_too_late),
         TEST (is_issued_at_the_desk_after_32_declined_payments),

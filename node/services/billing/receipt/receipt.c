@@ -74,7 +74,8 @@ static void move (struct receipt_book *book, int sign, uint64_t amount_minor, li
     if (amount_minor > 0 && sign < 0)
         service_damage (book->call); /* invariant 2 */
     else if (amount_minor > 0)
-        receipt_book_line (book, account_surplus_name (book->is_advance), 0)->moved_minor += (int64_t) amount_minor;
+        receipt_book_line (book, account_surplus_name (book->is_advance), RECEIPT_UNIT_THINGS, 0)->moved_minor +=
+            (int64_t) amount_minor;
 }
 
 /* How much the receipts list beyond a line's price, although it pays for other lines now. */
@@ -125,7 +126,7 @@ uint64_t receipt_for_step (struct service_call *call, struct folio_booking booki
 static void move_to_sums (struct receipt_book *book, struct bytes name)
 {
     for (struct receipt_book_line *line = book->lines; line < book->lines + book->count; line++) {
-        struct receipt_book_line *sum = receipt_book_find (book, name, line->stored.tax_rate);
+        struct receipt_book_line *sum = receipt_book_find (book, name, RECEIPT_UNIT_THINGS, line->stored.tax_rate);
         if (sum == NULL)
             continue;
         int64_t moved = (int64_t) amount_min (amount_less (unallocated (line), line->credit_minor), unprinted (sum));

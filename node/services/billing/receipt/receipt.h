@@ -2,9 +2,12 @@
  *
  * Module: node/services/billing/receipt, pure; internal to the services. Everything lives in the call's arena.
  *
- * For each provider and currency, a booking has a balance: what its receipts less its refund receipts list, by name and VAT
- * rate. A document lists the lines of the account that its money has entered or left. If the balance has more of a line than
- * it costs, and that money now pays for other lines, a correction says so: a refund receipt and a receipt of one amount.
+ * A document lists the lines of the account that its money has entered or left. The account decides which those are. Lines
+ * that would be printed alike, with one name, unit and VAT rate, are one line of a document.
+ *
+ * For each provider and currency, a booking has a balance: what its receipts less its refund receipts have printed. If it has
+ * more of a line than that costs, and the money now pays for other lines, a correction says so: a refund receipt and a receipt
+ * of one amount. Money that moves between lines which are printed alike needs no correction.
  *
  * Invariants
  *   1. A document's lines and its subtotals add up to its amount. It is never changed.
@@ -58,6 +61,11 @@ struct key receipt_balance_key (const struct bill *bill);
 /* A stored balance, what is sold now, the lines of a refund that has come back, and an overpayment. */
 #define RECEIPT_BOOK_LINES_MAX (2 * RECEIPT_BALANCE_LINES_COUNT_MAX + 1)
 
+/* What a line's quantity counts. The value is stored. */
+#define RECEIPT_UNIT_UNKNOWN 0 /* before cluster version 6: it stands for any unit */
+#define RECEIPT_UNIT(period, slot_minutes) (1 + (period) + ((slot_minutes) << 4))
+#define RECEIPT_UNIT_THINGS RECEIPT_UNIT (0, 0)
+
 struct receipt_book_line {
     struct receipt_balance_line stored;
     uint64_t quantity;                                     /* as it is sold now */
@@ -87,10 +95,12 @@ bool receipt_book_open (struct service_call *call, struct folio_booking booking,
 void receipt_book_store (struct receipt_book *book);
 
 /* Finds the line, or adds it with a copy of the name. */
-struct receipt_book_line *receipt_book_line (struct receipt_book *book, struct bytes name, uint64_t tax_rate);
+struct receipt_book_line *receipt_book_line (
+    struct receipt_book *book, struct bytes name, uint64_t unit, uint64_t tax_rate);
 
 /* The same, but NULL if there is none. */
-struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate);
+struct receipt_book_line *receipt_book_find (
+    const struct receipt_book *book, struct bytes name, uint64_t unit, uint64_t tax_rate);
 
 /* Moves the amounts of a stored document to the lines that it names. Returns their sum. */
 int64_t receipt_book_replay (struct receipt_book *book, uint64_t number);

@@ -14,24 +14,41 @@ _Static_assert(RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance 
 _Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
     "a book holds what is sold and a refund receipt beside its balance");
 
-struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
+struct receipt_book_line *receipt_book_find (
+    const struct receipt_book *book, struct bytes name, uint64_t unit, uint64_t tax_rate)
 {
     meter_charge (book->count);
-    for (size_t i = 0; i < book->count; i++)
-        if (book->lines[i].stored.tax_rate == tax_rate && bytes_equal (book->lines[i].stored.name, name))
+    for (size_t i = 0; i < book->count; i++) {
+        const struct receipt_balance_line *line = &book->lines[i].stored;
+        if (line->tax_rate == tax_rate && bytes_equal (line->name, name) &&
+            (line->unit == unit || line->unit == RECEIPT_UNIT_UNKNOWN || unit == RECEIPT_UNIT_UNKNOWN))
             return &book->lines[i];
+    }
     return NULL;
 }
 
-struct receipt_book_line *receipt_book_line (struct receipt_book *book, struct bytes name, uint64_t tax_rate)
+struct receipt_book_line *receipt_book_line (
+    struct receipt_book *book, struct bytes name, uint64_t unit, uint64_t tax_rate)
 {
-    struct receipt_book_line *line = receipt_book_find (book, name, tax_rate);
+    struct receipt_book_line *line = receipt_book_find (book, name, unit, tax_rate);
     if (line != NULL)
         return line;
     maitre_assert (book->count < RECEIPT_BOOK_LINES_MAX);
+    const bool has_unit = unit != RECEIPT_UNIT_UNKNOWN && book->call->rules >= RULES_6;
     line = &book->lines[book->count++];
-    *line = (struct receipt_book_line){.stored = {.name = service_copy (book->call, name), .tax_rate = tax_rate}};
+    *line = (struct receipt_book_line){.stored = {.name = service_copy (book->call, name),
+                                           .tax_rate = tax_rate,
+                                           .has_unit = has_unit,
+                                           .unit = has_unit ? unit : RECEIPT_UNIT_UNKNOWN}};
     return line;
+}
+
+/* For a line that may have lost its unit: one that is no longer sold, or one of a stored document. */
+static struct receipt_book_line *find_closest (
+    const struct receipt_book *book, struct bytes name, uint64_t unit, uint64_t tax_rate)
+{
+    struct receipt_book_line *line = receipt_book_find (book, name, unit, tax_rate);
+    return line != NULL ? line : receipt_book_find (book, name, RECEIPT_UNIT_UNKNOWN, tax_rate);
 }
 
 /* ---- what is sold */
@@ -80,8 +97,11 @@ static void add_lines (struct receipt_book *book, struct folio_booking booking, 
         if (from->sold != sold || (sold && account_price (from) == 0))
             continue;
         const struct bytes name = receipt_label (from->shown.name, text);
-        struct receipt_book_line *line = sold ? receipt_book_line (book, name, from->shown.tax_rate)
-                                              : receipt_book_find (book, name, from->shown.tax_rate);
+        struct receipt_book_line counted = {0};
+        set_period (book->call, booking.reservation, from, &counted);
+        const uint64_t unit = RECEIPT_UNIT (counted.period, counted.slot_minutes);
+        struct receipt_book_line *line = sold ? receipt_book_line (book, name, unit, from->shown.tax_rate)
+                                              : find_closest (book, name, unit, from->shown.tax_rate);
         if (line == NULL)
             continue;
         for (size_t f = 0; f < account->funds_count; f++)
@@ -93,8 +113,10 @@ static void add_lines (struct receipt_book *book, struct folio_booking booking, 
             line->whole_minor += movement->shares[i];
             line->whole_quantity += from->shown.quantity;
         }
-        if (line->period == 0 && line->slot_minutes == 0)
-            set_period (book->call, booking.reservation, from, line);
+        if (line->period == 0 && line->slot_minutes == 0 && (!line->stored.has_unit || line->stored.unit == unit)) {
+            line->period = counted.period;
+            line->slot_minutes = counted.slot_minutes;
+        }
         line->quantity += sold ? from->shown.quantity : 0;
         line->price_minor += (int64_t) account_price (from);
         line->allowed_minor += sold ? account_allowed (from) : 0;
@@ -151,11 +173,11 @@ static void release (struct receipt_book *book, size_t count, size_t mark)
 
 static struct receipt_book_line *line_within_limits (struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
-    if (book->count < IMPORTED_NAMES_MAX || receipt_book_find (book, name, tax_rate) != NULL)
-        return receipt_book_line (book, name, tax_rate);
-    bool fits =
-        book->count < RECEIPT_BALANCE_LINES_COUNT_MAX || receipt_book_find (book, EARLIER_PAYMENT, tax_rate) != NULL;
-    return receipt_book_line (book, EARLIER_PAYMENT, fits ? tax_rate : 0);
+    if (book->count < IMPORTED_NAMES_MAX || receipt_book_find (book, name, RECEIPT_UNIT_UNKNOWN, tax_rate) != NULL)
+        return receipt_book_line (book, name, RECEIPT_UNIT_UNKNOWN, tax_rate);
+    bool fits = book->count < RECEIPT_BALANCE_LINES_COUNT_MAX ||
+                receipt_book_find (book, EARLIER_PAYMENT, RECEIPT_UNIT_UNKNOWN, tax_rate) != NULL;
+    return receipt_book_line (book, EARLIER_PAYMENT, RECEIPT_UNIT_UNKNOWN, fits ? tax_rate : 0);
 }
 
 /* Before cluster version 3 a document listed whole prices, so its subtotal is divided among them. Returns one of its lines. */
@@ -170,8 +192,11 @@ static struct receipt_book_line *replay_rate (
         const struct receipt_line *listed = &receipt->lines[i];
         if (listed->tax_rate != subtotal->tax_rate)
             continue;
-        line = receipt->has_reference ? receipt_book_line (book, listed->name, listed->tax_rate)
-                                      : line_within_limits (book, listed->name, listed->tax_rate);
+        line = find_closest (book, listed->name, RECEIPT_UNIT (listed->period, listed->slot_minutes), listed->tax_rate);
+        if (line == NULL)
+            line = receipt->has_reference
+                       ? receipt_book_line (book, listed->name, RECEIPT_UNIT_UNKNOWN, listed->tax_rate)
+                       : line_within_limits (book, listed->name, listed->tax_rate);
         line->moved_minor += sign * (int64_t) amount_split_next (&split, listed->amount_minor);
         if (line->stored.quantity == 0) {
             line->stored.quantity = listed->quantity;
@@ -291,8 +316,11 @@ bool receipt_book_open (struct service_call *call, struct folio_booking booking,
         add_dates (book, booking, account);
     }
     for (size_t i = 0; stored && i < book->balance.lines_count; i++) {
-        const struct receipt_balance_line *line = &book->balance.lines[i];
-        receipt_book_line (book, line->name, line->tax_rate)->stored = *line;
+        struct receipt_balance_line line = book->balance.lines[i];
+        struct receipt_balance_line *known = &receipt_book_line (book, line.name, line.unit, line.tax_rate)->stored;
+        line.has_unit = known->has_unit;
+        line.unit = known->unit;
+        *known = line;
     }
     if (!stored)
         import (book);
