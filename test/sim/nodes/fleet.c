@@ -64,8 +64,8 @@ void fleet_draw (void)
     if (simulation.options.seed % 7 == 3)
         fleet.election_timeout_ms = (uint32_t) sim_between (
             ELECTION_TIMEOUT_MS_MIN, sim_chance (3) ? ELECTION_TIMEOUT_MS_DEFAULT : ELECTION_TIMEOUT_MS_MAX);
-    fleet.regroups = simulation.options.seed % 5 < 2 && fleet.replication >= 3 && !sim_has (SIM_UPGRADE);
-    fleet.groups = fleet.regroups && simulation.options.seed % 5 == 1;
+    fleet.regroups = simulation.options.seed % 5 < 2 && fleet.replication >= 3;
+    fleet.groups = fleet.regroups && simulation.options.seed % 5 == 1 && !sim_has (SIM_UPGRADE);
     fleet.always_busy = simulation.options.seed / 2 % (sim_has (SIM_SMALL) ? 2 : 6) == 1;
     if (sim_has (SIM_SMALL))
         draw_small_limits ();
