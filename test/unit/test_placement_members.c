@@ -347,6 +347,25 @@ static void test_members__one_of_two_stays_and_learns_again (void **state)
     assert_copies (2, 1);
 }
 
+static void test_members__the_voter_of_two_stays_and_keeps_the_copies_that_it_still_has (void **state)
+{
+    (void) state;
+    uint32_t votes[3] = {0};
+    set_up_with (1, 3, SHARDS);
+    grow (NULL);
+    assert_int_equal (leave (1), PLACEMENT_FINE);
+    move_some (SHARDS / 2);
+    assert_int_equal (keep (1, false), PLACEMENT_FINE);
+    finish (false);
+    assert_copies (2, 1);
+    for (uint32_t shard = 0; shard <= SHARDS; shard++) {
+        uint32_t nodes[PLACEMENT_REPLICAS_MAX];
+        assert_int_equal (placement_row_certain (&record, SHARDS, shard, nodes), 1);
+        votes[nodes[0]]++;
+    }
+    assert_int_equal (votes[2], SHARDS / 2); /* so the status counts on neither node's loss */
+}
+
 static void test_members__a_join_that_was_taken_back_may_go_on (void **state)
 {
     (void) state;
@@ -513,6 +532,7 @@ int main (void)
         T (test_members__a_removal_is_taken_back_at_any_point),
         T (test_members__a_removal_that_is_over_is_not_taken_back),
         T (test_members__one_of_two_stays_and_learns_again),
+        T (test_members__the_voter_of_two_stays_and_keeps_the_copies_that_it_still_has),
         T (test_members__a_join_that_was_taken_back_may_go_on),
         T (test_members__damaged_rows_are_no_record),
         cmocka_unit_test_setup (test_members__a_cancelled_replacement_leaves_everything_as_it_was, set_up),

@@ -80,6 +80,7 @@ struct fleet {
     bool fragile;          /* the victim's votes are lost, so no other node may become suspect */
     bool rows_differ;      /* a replica got a row that no check of its own can find */
     bool changing;         /* the operator is changing the members */
+    bool has_removals;     /* the operator has asked to remove the first node, or one of more than two */
     uint64_t role_changes; /* of all replicas */
     uint64_t healed_us;
     uint32_t deaf_nodes; /* a bit for each node whose replica of shard 1 receives no entries */

@@ -134,7 +134,19 @@ static void require_suspicion (const struct fleet_node *failed)
                 sim_fail ("node %u has failed, and node %u does not suspect it", failed->number, node->number);
 }
 
-/* In a cluster that has grown to two, the second node has no vote, so the first needs nothing from it. */
+static bool has_a_vote (const struct fleet_node *node)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
+        const struct raft_configuration *members = &history_of (shard)->members;
+        for (size_t i = 0; i < members->count; i++)
+            if (members->members[i].node == node->number && (members->members[i].roles & RAFT_VOTER) != 0)
+                return true;
+    }
+    return false;
+}
+
+/* In a cluster that has grown to two, the second node has no vote, so the first needs nothing from it. A removal can
+ * leave each node with the older replica, and so the vote, of some shards. */
 static void require_progress_without_learner (void)
 {
     const struct raft_configuration *members = &history_of (0)->members;
@@ -142,6 +154,8 @@ static void require_progress_without_learner (void)
         return;
     struct fleet_node *second =
         &fleet.nodes[members->members[members->members[0].node == history_leader (0)->node->number].node];
+    if (fleet.has_removals && has_a_vote (second))
+        return;
     second->held_down = true;
     node_kill (second);
     operator_run (operator_require_writes);

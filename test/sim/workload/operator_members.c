@@ -84,6 +84,7 @@ static bool remove_node (struct sim_client *client)
 {
     struct remove_node_request request = {
         .node = fleet_any_node ()->number, .has_dry_run = sim_chance (4), .dry_run = true};
+    fleet.has_removals = fleet.has_removals || (!request.has_dry_run && (request.node == 1 || fleet.nodes_count > 2));
     if (sim_client_insist (client, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &request) == NULL)
         return false;
     os_sleep (sim_below (SIM_SECOND));
