@@ -334,15 +334,20 @@ static void test_receipt__says_how_long_a_slot_is (void **state)
     assert_false (line.has_period);
 }
 
-static void test_receipt__counts_no_charge_among_the_nights_of_its_name (void **state)
+static struct id park_twice (void)
 {
-    (void) state;
     patch_offer ((struct patch_offer_request){
         .offer = twin, .has_name = true, .name = BYTES_LITERAL ("Parking"), .has_tax_rate = true, .tax_rate = 2000});
     struct id stay = book (&alice, &twin, today + 10, 2);
     post_parking (&stay);
     post_parking (&stay);
-    struct id payment = take_payment (&stay, PAY_WAY_CARD, 24400);
+    return stay;
+}
+
+static void test_receipt__counts_no_charge_among_the_nights_of_its_name (void **state)
+{
+    (void) state;
+    struct id stay = park_twice (), payment = take_payment (&stay, PAY_WAY_CARD, 24400);
     assert_string_equal (documents (&stay, 1), "+[2 Parking 22000@2000, 2 Parking 2400@2000]");
     const struct receipt_line *lines = receipts_of (&stay).receipts[0].lines;
     assert_true (lines[0].has_period && !lines[1].has_period);
@@ -473,6 +478,17 @@ static void test_receipt__from_before_the_upgrade_is_credited_by_line (void **st
     assert_int_equal (net_tax (&order), 137);
 }
 
+static void test_receipt__that_has_merged_two_units_needs_no_correction (void **state)
+{
+    (void) state;
+    world_raise (w, RULES_5);
+    struct id stay = park_twice ();
+    (void) take_payment (&stay, PAY_WAY_CARD, 24400);
+    world_raise (w, RULES_6);
+    post_parking (&stay);
+    assert_string_equal (documents (&stay, 1), "+[4 Parking 24400@2000]");
+}
+
 static void test_receipt__with_wrong_tax_from_before_the_upgrade_is_corrected (void **state)
 {
     (void) state;
@@ -534,6 +550,7 @@ int main (void)
         TEST (is_issued_at_the_desk_after_32_declined_payments),
         TEST (agree_with_the_invoice_after_random_changes),
         OLD_TEST (from_before_the_upgrade_is_credited_by_line),
+        OLD_TEST (that_has_merged_two_units_needs_no_correction),
         OLD_TEST (with_wrong_tax_from_before_the_upgrade_is_corrected),
         OLD_TEST (of_a_booking_are_listed_page_by_page),
     };

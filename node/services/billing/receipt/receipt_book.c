@@ -87,6 +87,18 @@ static void set_period (struct service_call *call, const struct reservation *boo
     }
 }
 
+/* What earlier receipts have merged stays merged, because dividing it would take a correction. */
+static uint64_t unit_of (const struct receipt_book *book, struct bytes name, uint64_t tax_rate, uint64_t unit)
+{
+    meter_charge (book->balance.lines_count);
+    for (size_t i = 0; i < book->balance.lines_count; i++) {
+        const struct receipt_balance_line *line = &book->balance.lines[i];
+        if (!line->has_unit && line->tax_rate == tax_rate && bytes_equal (line->name, name))
+            return RECEIPT_UNIT_UNKNOWN;
+    }
+    return unit;
+}
+
 /* The sold lines, or the credit on those that the book has. */
 static void add_lines (struct receipt_book *book, struct folio_booking booking, const struct account_state *account,
     const struct receipt_movement *movement, bool sold)
@@ -99,7 +111,8 @@ static void add_lines (struct receipt_book *book, struct folio_booking booking, 
         const struct bytes name = receipt_label (from->shown.name, text);
         struct receipt_book_line counted = {0};
         set_period (book->call, booking.reservation, from, &counted);
-        const uint64_t unit = RECEIPT_UNIT (counted.period, counted.slot_minutes);
+        const uint64_t unit =
+            unit_of (book, name, from->shown.tax_rate, RECEIPT_UNIT (counted.period, counted.slot_minutes));
         struct receipt_book_line *line = sold ? receipt_book_line (book, name, unit, from->shown.tax_rate)
                                               : find_closest (book, name, unit, from->shown.tax_rate);
         if (line == NULL)
@@ -316,11 +329,8 @@ bool receipt_book_open (struct service_call *call, struct folio_booking booking,
         add_dates (book, booking, account);
     }
     for (size_t i = 0; stored && i < book->balance.lines_count; i++) {
-        struct receipt_balance_line line = book->balance.lines[i];
-        struct receipt_balance_line *known = &receipt_book_line (book, line.name, line.unit, line.tax_rate)->stored;
-        line.has_unit = known->has_unit;
-        line.unit = known->unit;
-        *known = line;
+        const struct receipt_balance_line *line = &book->balance.lines[i];
+        receipt_book_line (book, line->name, line->unit, line->tax_rate)->stored = *line;
     }
     if (!stored)
         import (book);
