@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "node/services/base/keys.h"
+#include "node/services/billing/till/till.h"
 #include "test/support/account_rig.h"
 
 static void test_account__returns_a_refunded_and_voided_charge_once (void **state)
@@ -282,6 +283,35 @@ static void test_account__is_reported_by_the_recount_if_it_is_wrong (void **stat
     assert_non_null (strstr (drift, "account"));
 }
 
+static void test_account__has_its_till_recounted_after_a_refund_of_imported_money (void **state)
+{
+    (void) state;
+    static uint8_t memory[SERVICES_CHECK_ARENA_BYTES];
+    struct reserve_item item = world_item (&twin, today + 10, 1, 1);
+    const struct id stay = world_id (w);
+    struct arena arena;
+    char drift[200];
+    DO (RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK, .items = &item,
+        .items_count = 1, SET (imported, true));
+    const struct id deposit = PAY (stay, SET (amount_minor, 5000), SET (tender, PAY_TENDER_IMPORTED));
+    (void) PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = deposit, SET (amount_minor, 1000));
+    assert_int_equal (hand_back (deposit), 1000);
+    const struct key key = till_open_key (&hotel, bill (stay).currency);
+    struct till_shift shift;
+    struct bytes value;
+    uint8_t encoded[1024];
+    arena_init (&arena, memory, sizeof memory);
+    assert_true (state_get (&w->state, key_of (&key), &value));
+    assert_int_equal (codec_decode (&till_shift_type, value, CODEC_STRICT, &arena, &shift, NULL), STATUS_OK);
+    shift.lines_count = shift.cash_minor = shift.expected_minor = 0; /* it still adds up */
+    assert_int_equal (codec_encode (&till_shift_type, &shift, encoded, sizeof encoded, &value.len), STATUS_OK);
+    state_put (&w->state, key_of (&key), bytes_of (encoded, value.len));
+    arena_reset (&arena);
+    assert_false (machine_rules (&w->state)->check (&w->config, &w->state, &arena, drift, sizeof drift));
+    assert_non_null (strstr (drift, "till"));
+}
+
 static void test_account__lets_only_the_main_owners_key_hand_over (void **state)
 {
     (void) state;
@@ -360,6 +390,10 @@ static void test_account__takes_that_transfer_from_a_clerk_of_both_providers (vo
     const uint64_t bands_minor = bill (stay).due_minor - 11000;
     DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
     world_member (w, &band, &desk, MEMBER_ROLE_STAFF);
+    const struct id other = book (&alice, &twin, today + 20, 1), deposit = PAY (other, SET (amount_minor, 5000));
+    assert_int_equal (CALL (&desk, PAY_TRANSFER, pay_transfer, .about = other, .target = stay,
+                          SET (source, TRANSFER_SOURCE_PAYMENT), SET (payment, deposit)),
+        STATUS_INVALID_ARGUMENT);
     assert_int_equal (
         hand_back (PAY (stay, SET (provider, hotel), SET (amount_minor, 11000), SET (advance, true))), 11000);
     assert_int_equal (bill (stay).due_minor, bands_minor);
@@ -526,6 +560,7 @@ int main (void)
         TEST (test_account__outlives_a_deletion_during_which_a_joint_stay_reopens),
         TEST (test_account__counts_nights_in_their_own_month),
         TEST (test_account__is_reported_by_the_recount_if_it_is_wrong),
+        TEST (test_account__has_its_till_recounted_after_a_refund_of_imported_money),
         TEST (test_account__fits_its_row_and_its_memory_at_the_limits),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

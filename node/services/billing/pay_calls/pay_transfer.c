@@ -24,8 +24,10 @@ static bool open_bookings (struct service_call *call, struct transfer *transfer)
     struct id *provider = &transfer->move.provider;
     if (!pay_about_open (call, &request->about, &transfer->about) ||
         !pay_choose_provider (call, &transfer->about, request->has_provider ? &request->provider : NULL, provider) ||
-        !pay_about_open (call, &request->target, &transfer->target) ||
-        !pay_choose_provider (call, &transfer->target, provider, provider) ||
+        !pay_about_open (call, &request->target, &transfer->target))
+        return false;
+    transfer->target.parties_count = transfer->target.payees_count; /* a target without a bill is a mistake */
+    if (!pay_choose_provider (call, &transfer->target, provider, provider) ||
         !bill_check_id (call, &request->about, "about") || !bill_check_id (call, &request->target, "target"))
         return false;
     transfer->settlement = settlement_open (call, pay_about_booking (&transfer->about), provider);

@@ -69,18 +69,26 @@ static int64_t brought_in (const struct payment *payment)
     const bool is_imported = payment->tender == PAY_TENDER_IMPORTED;
     if (payment->state == PAY_STATE_AUTHORIZED)
         return payment->way == PAY_WAY_DESK && !is_imported ? (int64_t) payment->amount_minor : 0;
+    if (is_imported && payment->has_reversed_ms)
+        return 0;
     return (is_imported || payment->has_moved_from ? 0 : (int64_t) payment->captured_minor) -
            (int64_t) (payment->refunded_minor + payment->debt_minor - payment->moved_minor);
 }
 
-/* Tills began with cluster version 4, and a reversal does not say how much of an imported payment it has taken. */
+/* Tills began with cluster version 4, and a reversal does not say how much of a refunded, imported payment it has taken. */
 static bool is_comparable (const struct payment *payment, uint64_t since_ms)
 {
-    for (size_t i = 0; i < payment->steps_count && payment->tender != PAY_TENDER_IMPORTED && !payment->has_moved_from;
-         i++)
-        if (payment->steps[i].due_ms < since_ms && (payment->way == PAY_WAY_DESK || payment->steps[i].has_receipt))
+    const bool is_imported = payment->tender == PAY_TENDER_IMPORTED;
+    size_t refunds = 0;
+    for (size_t i = 0; i < payment->steps_count && !payment->has_moved_from; i++) {
+        const struct pay_step *step = &payment->steps[i];
+        const bool is_refund = step->kind == PAY_STEP_KIND_REFUND;
+        refunds += is_refund;
+        if (step->due_ms < since_ms &&
+            (is_imported ? is_refund && !payment->has_reversed_ms : payment->way == PAY_WAY_DESK || step->has_receipt))
             return false;
-    return payment->tender != PAY_TENDER_IMPORTED || payment->refunded_minor == 0;
+    }
+    return !is_imported || !payment->has_reversed_ms || refunds <= 1;
 }
 
 /* Cluster version 4 gave a card's refund from the till the receipt of a card. */
