@@ -297,6 +297,9 @@ static void test_account__has_its_till_recounted_after_a_refund_of_imported_mone
     (void) PAY (stay);
     DO (PAY_REFUND, pay_refund, .payment = deposit, SET (amount_minor, 1000));
     assert_int_equal (hand_back (deposit), 1000);
+    const struct id mistake =
+        PAY (stay, SET (amount_minor, 700), SET (advance, true), SET (tender, PAY_TENDER_IMPORTED));
+    DO (PAY_REVERSE, pay_cancel, .payment = mistake);
     const struct key key = till_open_key (&hotel, bill (stay).currency);
     struct till_shift shift;
     struct bytes value;
@@ -310,6 +313,19 @@ static void test_account__has_its_till_recounted_after_a_refund_of_imported_mone
     arena_reset (&arena);
     assert_false (machine_rules (&w->state)->check (&w->config, &w->state, &arena, drift, sizeof drift));
     assert_non_null (strstr (drift, "till"));
+}
+
+static void test_account__raises_no_alarm_when_refunded_imported_money_is_reversed (void **state)
+{
+    (void) state;
+    struct reserve_item item = world_item (&twin, today + 10, 1, 1);
+    const struct id stay = world_id (w);
+    DO (RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK, .items = &item,
+        .items_count = 1, SET (imported, true));
+    const struct id deposit = PAY (stay, SET (amount_minor, 5000), SET (tender, PAY_TENDER_IMPORTED));
+    DO (PAY_REFUND, pay_refund, .payment = deposit);
+    DO (PAY_RESOLVE, pay_resolve, .payment = deposit, .step = step_of (deposit).number, SET (by_hand, true));
+    DO (PAY_REVERSE, pay_cancel, .payment = deposit); /* the rig recounts after every entry */
 }
 
 static void test_account__lets_only_the_main_owners_key_hand_over (void **state)
@@ -561,6 +577,7 @@ int main (void)
         TEST (test_account__counts_nights_in_their_own_month),
         TEST (test_account__is_reported_by_the_recount_if_it_is_wrong),
         TEST (test_account__has_its_till_recounted_after_a_refund_of_imported_money),
+        TEST (test_account__raises_no_alarm_when_refunded_imported_money_is_reversed),
         TEST (test_account__fits_its_row_and_its_memory_at_the_limits),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

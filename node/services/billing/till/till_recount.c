@@ -64,31 +64,41 @@ static void add_shifts (struct service_call *call, struct key prefix, struct tak
     }
 }
 
-static int64_t brought_in (const struct payment *payment)
+/* What a reversal has taken back counts as refunded. Only the receipt tells its step from a real refund. */
+static uint64_t reversed_of (struct service_call *call, const struct payment *payment)
+{
+    if (!payment->has_reversed_ms || payment->steps_count == 0)
+        return 0;
+    const struct pay_step *last = &payment->steps[payment->steps_count - 1];
+    const struct key key = receipt_key (&payment->provider, last->receipt);
+    struct receipt receipt;
+    return last->has_receipt && service_load (call, &key, &receipt_type, &receipt) && receipt.mistake
+               ? last->amount_minor
+               : 0;
+}
+
+static int64_t brought_in (struct service_call *call, const struct payment *payment)
 {
     const bool is_imported = payment->tender == PAY_TENDER_IMPORTED;
     if (payment->state == PAY_STATE_AUTHORIZED)
         return payment->way == PAY_WAY_DESK && !is_imported ? (int64_t) payment->amount_minor : 0;
-    if (is_imported && payment->has_reversed_ms)
-        return 0;
-    return (is_imported || payment->has_moved_from ? 0 : (int64_t) payment->captured_minor) -
+    if (is_imported)
+        return (int64_t) (reversed_of (call, payment) + payment->moved_minor) - (int64_t) payment->refunded_minor;
+    return (payment->has_moved_from ? 0 : (int64_t) payment->captured_minor) -
            (int64_t) (payment->refunded_minor + payment->debt_minor - payment->moved_minor);
 }
 
-/* Tills began with cluster version 4, and a reversal does not say how much of a refunded, imported payment it has taken. */
+/* Tills began with cluster version 4. */
 static bool is_comparable (const struct payment *payment, uint64_t since_ms)
 {
     const bool is_imported = payment->tender == PAY_TENDER_IMPORTED;
-    size_t refunds = 0;
     for (size_t i = 0; i < payment->steps_count && !payment->has_moved_from; i++) {
         const struct pay_step *step = &payment->steps[i];
-        const bool is_refund = step->kind == PAY_STEP_KIND_REFUND;
-        refunds += is_refund;
         if (step->due_ms < since_ms &&
-            (is_imported ? is_refund && !payment->has_reversed_ms : payment->way == PAY_WAY_DESK || step->has_receipt))
+            (is_imported ? step->kind == PAY_STEP_KIND_REFUND : payment->way == PAY_WAY_DESK || step->has_receipt))
             return false;
     }
-    return !is_imported || !payment->has_reversed_ms || refunds <= 1;
+    return true;
 }
 
 /* Cluster version 4 gave a card's refund from the till the receipt of a card. */
@@ -114,10 +124,11 @@ static void recount_provider (struct service_call *call, struct recount *recount
         if (!payment_load (call, &id, &payment) || !id_equal (&payment.provider, provider))
             continue;
         compares = is_comparable (&payment, takings.since_ms);
-        takings.balance -= weigh (brought_in (&payment), payment.currency);
+        takings.balance -= weigh (brought_in (call, &payment), payment.currency);
         compares_methods = compares_methods && has_methods (&payment);
         if (payment.state == PAY_STATE_AUTHORIZED) /* it has no receipt yet */
-            takings.by_method -= weigh_method (brought_in (&payment), payment.currency, payment.way, payment.tender);
+            takings.by_method -=
+                weigh_method (brought_in (call, &payment), payment.currency, payment.way, payment.tender);
     }
     if (compares && compares_methods)
         take_receipts (call, provider, &takings);
