@@ -24,6 +24,7 @@
 enum leadership_obstacle {
     LEADERSHIP_NO_OBSTACLE,
     LEADERSHIP_DISK_FULL, /* it can still serve reads */
+    LEADERSHIP_CUT_OFF,   /* the shard lacks room, and it does not reach a replica that may have some */
     LEADERSHIP_WITHDRAWN, /* it is switched down, or reports that it is stopping */
     LEADERSHIP_UNABLE,    /* the leader itself is about to stop serving, so any other voter is better */
 };

@@ -34,14 +34,19 @@ static uint32_t majority_sync_ms (const struct shard *self)
     return others_ms > own_ms ? others_ms : own_ms;
 }
 
+/* By the nodes' reports, which name only the first broken link of each. */
+static bool is_cut_off (const struct shard *self, const struct leadership_node *from, const struct raft_member *member)
+{
+    return from->far_end == member->node || (from->broken_links > 1 && node_of (self, member)->broken_links > 0);
+}
+
 /* A follower knows it only from the nodes' reports, and gets none from a node that it cannot reach itself. */
 static bool leader_reaches (const struct shard *self, uint32_t leader_node, const struct raft_member *member)
 {
     const struct leadership_node *leader = &self->view->nodes[leader_node], *node = node_of (self, member);
     if (leader == own_node (self))
         return !node->is_unreachable;
-    bool is_cut_off = leader->far_end == member->node || (leader->broken_links > 1 && node->broken_links > 0);
-    return node == leader || (!node->is_silent && !node->is_unreachable && !is_cut_off);
+    return node == leader || (!node->is_silent && !node->is_unreachable && !is_cut_off (self, leader, member));
 }
 
 bool shard_lacks_room (const struct shard *self, uint32_t leader_node)
@@ -118,12 +123,20 @@ static void await_broken_link (struct shard *self)
         self->balance_next_ms = self->now_ms + LINK_KNOWN_MS;
 }
 
-/* A shard that lacks room only serves reads, so room does not make up for any other trouble. */
-static struct leadership_node weigh_room (struct leadership_node node, bool lacks_room)
+/* A shard that lacks room only serves reads, so room does not make up for any other trouble. But a leader that reaches
+ * more of its replicas may find room there. */
+static struct leadership_node weigh_room (const struct shard *self, const struct leadership_node *node, bool lacks_room)
 {
-    if (lacks_room && node.obstacle == LEADERSHIP_NO_OBSTACLE && leadership_is_troubled (&node))
-        node.obstacle = LEADERSHIP_DISK_FULL;
-    return node;
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    struct leadership_node weighed = *node;
+    if (!lacks_room || node->obstacle > LEADERSHIP_DISK_FULL)
+        return weighed;
+    if (leadership_is_troubled (node))
+        weighed.obstacle = LEADERSHIP_DISK_FULL;
+    for (const struct raft_member *member = members->members; member < members->members + members->count; member++)
+        if (node_of (self, member) != node && is_cut_off (self, node, member))
+            weighed.obstacle = LEADERSHIP_CUT_OFF;
+    return weighed;
 }
 
 static void reconsider (struct shard *self, bool is_unable, bool may_return)
@@ -131,16 +144,17 @@ static void reconsider (struct shard *self, bool is_unable, bool may_return)
     struct leadership_candidate candidates[RAFT_MEMBERS_MAX];
     const struct raft_member *member = raft_configuration_find (raft_configuration (self->raft), self->replica);
     const bool lacks_room = member != NULL && shard_lacks_room (self, member->node);
-    struct leadership_node own = weigh_room (*own_node (self), lacks_room), others[RAFT_MEMBERS_MAX];
+    struct leadership_node own = weigh_room (self, own_node (self), lacks_room), others[RAFT_MEMBERS_MAX];
     if (is_unable)
         own.obstacle = LEADERSHIP_UNABLE;
     size_t count = list_candidates (self, candidates);
     for (size_t i = 0; i < count; i++) {
-        others[i] = weigh_room (*candidates[i].node, lacks_room);
+        others[i] = weigh_room (self, candidates[i].node, lacks_room);
         candidates[i].node = &others[i];
     }
     const struct leadership_choice choice = leadership_choose (&own, candidates, count);
-    if (choice.reason == LEADERSHIP_URGENT && own.obstacle == LEADERSHIP_DISK_FULL) {
+    if (choice.reason == LEADERSHIP_URGENT && own.obstacle != LEADERSHIP_NO_OBSTACLE &&
+        own.obstacle < LEADERSHIP_WITHDRAWN) {
         if (self->now_ms < self->full_until_ms)
             return;
         self->full_until_ms = self->now_ms + FULL_AGAIN_MS;

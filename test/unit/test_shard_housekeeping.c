@@ -459,6 +459,18 @@ static void test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_
     assert_int_equal (shard_world_leader (w), 1);
 }
 
+static void test_shard_housekeeping__a_slow_node_leads_if_only_it_reaches_the_room (void **state)
+{
+    (void) state;
+    crash_until_led_by (1);
+    w->view = (struct leadership_view){.has_trouble = true,
+        .nodes = {[1] = {.obstacle = LEADERSHIP_DISK_FULL, .is_full = true, .broken_links = 1, .far_end = 2},
+            {.sync_ms = 300, .is_unreachable = true, .broken_links = 1, .far_end = 1},
+            {.sync_ms = 300}}};
+    shard_world_run (w, 5000);
+    assert_int_equal (shard_world_leader (w), 3);
+}
+
 static void test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them (void **state)
 {
     (void) state;
@@ -495,6 +507,8 @@ int main (void)
             test_shard_housekeeping__a_handover_that_a_bad_network_loses_is_soon_repeated, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up_balanced, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__a_slow_node_leads_if_only_it_reaches_the_room, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__full_nodes_do_not_toss_a_leadership_until_gossip_tells_them, set_up_balanced,
             tear_down),
