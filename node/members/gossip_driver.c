@@ -5,6 +5,8 @@
 #include "schemas/generated/gossip.h"
 
 #define GOSSIP_A_TURN 64
+#define STARTING_JOINS 8 /* after these, gossip's own retries take over */
+#define STARTING_JOIN_MS 50
 #define WALL_AGE_MS 60000
 #define WALL_CHECK_MS 100
 #define WALL_QUEUED_MS 200 /* what arrives this soon after a suspension was queued, and tells the time from before it */
@@ -163,6 +165,9 @@ void gossip_driver_tick (struct membership *membership)
     struct core *core = membership->core;
     if (core->hints_changed)
         tell_leads (membership);
+    /* The first messages are lost while the connections are being made, and until then all other nodes count as dead. */
+    if (membership->gossip_joins < STARTING_JOINS && core->now_ms >= membership->gossip_joined_ms + STARTING_JOIN_MS)
+        gossip_driver_join (membership);
     if (core->now_ms >= membership->gossip_next_ms) {
         struct gossip_event event = {.type = GOSSIP_TICK};
         step (membership, &event);
@@ -191,6 +196,8 @@ void gossip_driver_join (struct membership *membership)
             seeds[count++] = bytes_text (core->config.nodes.nodes[i].gossip_endpoint);
     }
     struct gossip_event event = {.type = GOSSIP_JOIN, .seeds = seeds, .seeds_count = count};
+    membership->gossip_joins++;
+    membership->gossip_joined_ms = core->now_ms;
     if (count > 0)
         step (membership, &event);
 }

@@ -130,7 +130,8 @@ struct membership {
     struct calls *calls;
     struct gossip *gossip;
     struct gossip_effects *gossip_effects;
-    uint64_t gossip_next_ms;
+    uint64_t gossip_next_ms, gossip_joined_ms;
+    uint32_t gossip_joins;
     uint64_t wall_base_ms, wall_checked_ms;
     struct twin twin;
     struct recovery_call *recovery;                             /* NULL: no cluster.Recover is under way here */

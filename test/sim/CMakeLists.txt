@@ -124,5 +124,7 @@ add_test(NAME sim_lasting COMMAND maitred_sim --lasting --seed 1 --seeds 60 --on
 set_tests_properties(sim_lasting PROPERTIES TIMEOUT 1200 LABELS long)
 add_test(NAME sim_recovery COMMAND maitred_sim --services --families 10000000000 --duration 500 --seed 1 --seeds 8 --once)
 set_tests_properties(sim_recovery PROPERTIES TIMEOUT 1200 LABELS heavy COST 10)
+add_test(NAME sim_start COMMAND maitred_sim --services --families 80 --duration 500 --seed 1 --seeds 4 --once)
+set_tests_properties(sim_start PROPERTIES TIMEOUT 1200 LABELS heavy)
 add_test(NAME sim_archive COMMAND maitred_sim --services --archive --seed 1 --seeds 30 --duration 20000 --once)
 set_tests_properties(sim_archive PROPERTIES TIMEOUT 1200 LABELS long)

@@ -189,6 +189,24 @@ static uint64_t require_failover (const struct fleet_node *failed, uint64_t limi
     return simulation.now_us - since_us;
 }
 
+/* An operator asks for the status right after starting a cluster, and must not read that its nodes are dead. */
+static void require_introductions (void)
+{
+    FOR_EACH_NODE (node)
+        node_kill (node);
+    faults_heal ();
+    uint64_t since_us = simulation.now_us;
+    FOR_EACH_NODE (node)
+        while (!node_is_awake (node) && simulation.now_us < since_us + RECOVERY_US)
+            os_run_for (SIM_MS);
+    os_run_for (400 * SIM_MS);
+    FOR_EACH_NODE (node)
+        FOR_EACH_NODE (other)
+            if (!node_is_awake (node) || !seems_alive (node, other))
+                sim_fail ("all nodes have started, and node %u takes node %u for dead", node->number, other->number);
+    await_health (LAG_ENTRIES);
+}
+
 static void fail_one_node (struct fleet_node *node)
 {
     enum {
@@ -320,6 +338,8 @@ void fleet_run (void)
     require_rest ();
     require_hints ();
     require_progress_without_learner ();
+    if (!sim_has (~SIM_CRASH) && fleet.election_timeout_ms == ELECTION_TIMEOUT_MS_DEFAULT)
+        require_introductions ();
     /* Damage that nobody has met yet would be a second failure. */
     if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL)
         fail_one_node (fleet.victim != 0 && !fleet.nodes[fleet.victim].retired
