@@ -1,6 +1,7 @@
 /* When a cluster counts as healthy, judged from inside its nodes and not by what they report. */
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "test/sim/nodes/history.h"
 #include "node/engine/engine_internal.h"
@@ -105,10 +106,18 @@ static const char *groups_obstacle (void)
     return NULL;
 }
 
+/* The others refuse its connections, so nothing can tell it to stop. */
+static bool has_retired_key (const struct fleet_node *copy)
+{
+    const struct fleet_node *original = &fleet.nodes[copy->number];
+    return fleet.curve && copy->engine != NULL && original->engine != NULL &&
+           strcmp (copy->engine->core.config.keys.public_text, original->engine->core.config.keys.public_text) != 0;
+}
+
 const char *health_obstacle (uint64_t lag)
 {
     const char *obstacle = NULL;
-    if (fleet.nodes[0].number != 0 && !fleet.nodes[0].retired)
+    if (fleet.nodes[0].number != 0 && !fleet.nodes[0].retired && !has_retired_key (&fleet.nodes[0]))
         return "a copy of a node has not stopped";
     FOR_EACH_NODE (node)
         if ((obstacle = node_obstacle (node)) != NULL)

@@ -88,7 +88,7 @@ static bool remove_node (struct sim_client *client)
     if (sim_client_insist (client, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &request) == NULL)
         return false;
     os_sleep (sim_below (SIM_SECOND));
-    if (sim_chance (2))
+    if (sim_chance (2) && !request.has_dry_run) /* it would cancel the replacement of a folder that is lost */
         sim_client_insist (client, METHOD_NUMBER_CLUSTER_KEEP_NODE, &(struct keep_node_request){.node = request.node});
     return true;
 }
