@@ -53,8 +53,8 @@ static void submit (
         call_refuse (membership->calls, call, STATUS_FAILED_PRECONDITION, "NO_ROOM", text, 0);
     } else if (request->dry_run) {
         reply.has_ends_zone_protection = reply.ends_zone_protection = begins && survives_zone_ends (membership, &after);
-        reply.has_stopping_pairs =
-            request->has_groups && survives_pairs (membership, foreseen ? &after : NULL, &reply.stopping_pairs);
+        reply.has_stopping_pairs = (request->has_groups || after.has_groups) &&
+                                   survives_pairs (membership, foreseen ? &after : NULL, &reply.stopping_pairs);
         call_answer_value (membership->calls, call, &reply);
     } else {
         size_t len;

@@ -139,7 +139,7 @@ void survives_write (
     if (any > 0)
         snprintf (text, SURVIVES_BYTES, "the loss of any %s", numbers[any < 3 ? any : 3]);
     else if (any < 0)
-        snprintf (text, SURVIVES_BYTES, "nothing more, and some of it waits until node %u %s", gone, until);
+        snprintf (text, SURVIVES_BYTES, "no other loss, and some shards take no writes until node %u %s", gone, until);
     else if (gone_count > 1)
         snprintf (text, SURVIVES_BYTES, "no other loss while %u nodes are out of service", gone_count);
     else if (gone != 0)

@@ -48,7 +48,8 @@ static const struct placement_objection objections[] = {
     [PLACEMENT_LESS_THAN_A_GROUP] = {STATUS_FAILED_PRECONDITION, "TOO_FEW_NODES",
         "a group needs a node for each replica; add nodes first: maitre node invite"},
     [PLACEMENT_NODES_DOWN] = {STATUS_UNAVAILABLE, "NODE_NOT_REACHED",
-        "replicas are added only while all nodes run; start or remove the nodes that maitre cluster status reports as "
+        "replicas are added or moved only while all nodes run; start or remove the nodes that maitre cluster status "
+        "reports as "
         "down"},
     [PLACEMENT_TOO_MANY_SHARDS] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
         "a cluster of more than 3332 shards cannot change its replication factor; restore a backup into a new cluster"},

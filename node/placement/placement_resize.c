@@ -94,7 +94,7 @@ static enum placement_verdict may_regroup (
 {
     if (!placement_groups_fit (shard_count, placement_replication (record, shard_count)))
         return PLACEMENT_NO_GROUPS;
-    if (widths_of (record, shard_count).members < placement_replication (record, shard_count))
+    if (request->groups && widths_of (record, shard_count).members < placement_replication (record, shard_count))
         return PLACEMENT_LESS_THAN_A_GROUP;
     if (record->has_running && (!placement_resizes (record) || placement_recovers (record)))
         return PLACEMENT_RUNNING;

@@ -189,6 +189,18 @@ static void test_placement_groups__a_cluster_regroups_and_goes_back (void **stat
     assert_fair ();
 }
 
+static void test_placement_groups__can_end_before_there_is_a_whole_one (void **state)
+{
+    (void) state;
+    for (uint32_t nodes = 1; nodes <= 2; nodes++) {
+        set_up_with (nodes, 3, SHARDS);
+        first.has_groups = first.groups = true;
+        assert_int_equal (regroup (false), PLACEMENT_FINE);
+        assert_int_equal (settle (), 0);
+        assert_true (record.has_rows && !record.has_groups);
+    }
+}
+
 static void test_placement_groups__a_removal_during_a_step_costs_no_zone (void **state)
 {
     (void) state;
@@ -356,6 +368,7 @@ int main (void)
         cmocka_unit_test (test_placement_groups__growing_and_shrinking_move_little),
         cmocka_unit_test (test_placement_groups__each_group_spans_the_zones),
         cmocka_unit_test (test_placement_groups__a_cluster_regroups_and_goes_back),
+        cmocka_unit_test (test_placement_groups__can_end_before_there_is_a_whole_one),
         cmocka_unit_test (test_placement_groups__a_removal_during_a_step_costs_no_zone),
         cmocka_unit_test (test_placement_groups__the_steps_after_a_removal_are_foreseen),
         cmocka_unit_test (test_placement_groups__five_replicas_of_the_system_shard_are_foreseen),

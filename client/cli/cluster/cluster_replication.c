@@ -96,6 +96,14 @@ static int follow (const struct cli *cli, struct maitre *client, const struct se
         CLI_UNAVAILABLE, "it is not over yet, and goes on by itself; watch it with maitre cluster status");
 }
 
+static void print_pairs (const struct set_replication_reply *reply)
+{
+    char share[CLUSTER_PAIRS_BYTES];
+    if (reply->has_stopping_pairs)
+        printf ("double failures afterwards: %s\n",
+            cluster_health_write_pairs (reply->stopping_pairs.stopping, reply->stopping_pairs.pairs, share));
+}
+
 static void print (const struct cli *cli, const struct set_replication_reply *reply, bool dry, bool over)
 {
     if (cli->json)
@@ -106,6 +114,8 @@ static void print (const struct cli *cli, const struct set_replication_reply *re
         printf ("the replication factor is %u\n", (unsigned) reply->replication);
     else
         printf ("%u replicas %s be added or dropped\n", (unsigned) reply->moves, dry ? "would" : "will");
+    if (!cli->json)
+        print_pairs (reply);
     if (!cli->json && reply->ends_zone_protection)
         puts (NODE_MOVES_ZONE_WARNING);
 }
@@ -114,7 +124,6 @@ static void print_regrouped (
     const struct cli *cli, bool groups, const struct set_replication_reply *reply, bool dry, bool over)
 {
     const struct stopping_pairs *after = reply->has_stopping_pairs ? &reply->stopping_pairs : NULL;
-    char share[CLUSTER_PAIRS_BYTES];
     if (cli->json) {
         cli_print_json (json_pack ("{s:b, s:I, s:b, s:o*}", "groups", groups, "moves", (json_int_t) reply->moves,
             "over", over, "stopping_pairs",
@@ -127,8 +136,7 @@ static void print_regrouped (
         puts (groups ? "shards are placed on groups of nodes" : "shards are placed without groups");
     else
         printf ("%u replicas %s move\n", (unsigned) reply->moves, dry ? "would" : "will");
-    if (after != NULL)
-        printf ("double failures afterwards: %s\n", cluster_health_write_pairs (after->stopping, after->pairs, share));
+    print_pairs (reply);
 }
 
 struct manner {
