@@ -175,18 +175,18 @@ static void print_fields (const json_t *object, int depth)
     json_object_foreach ((json_t *) object, name, value)
     {
         bool table = json_array_size (value) > 0 && json_is_object (json_array_get (value, 0));
-        printf ("%*s%s:%s", depth * 2, "", cli_spell_name (name, value, spelled),
-            table || json_is_object (value) ? "\n" : " ");
-        if (table) {
+        char *cell = table || json_is_object (value) ? NULL : make_cell (name, value);
+        struct text_pieces pieces;
+        fprintf (text_begin (&pieces), "%*s%s:%s%s", depth * 2, "", cli_spell_name (name, value, spelled),
+            cell != NULL ? " " : "", cell != NULL ? cell : "");
+        char *line = text_end (&pieces);
+        text_print_line (stdout, line);
+        free (line);
+        free (cell);
+        if (table)
             print_table (value);
-        } else if (json_is_object (value)) {
+        else if (json_is_object (value))
             print_fields (value, depth + 1);
-        } else {
-            char *cell = make_cell (name, value);
-            text_print (stdout, cell);
-            free (cell);
-            putchar ('\n');
-        }
     }
 }
 
