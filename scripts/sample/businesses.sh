@@ -76,7 +76,7 @@ done
 kitchen=$(provider copper-pot restaurant "Two laid tables under copper lamps" restaurant "The Copper Pot" \
   --owner "$cook" --description "Home cooking, to eat in or to take away. The code WELCOME takes 10% off." --address "7 Fore Street, Saltmouth" \
   --telephone "+44 1632 960104" --sections Starters,Mains,Sides,Desserts,Drinks --turn-times 2:90,4:120,8:150 \
-  --guest-orders 20 --delivery-zones TQ8:150:1200,TQ7+TQ9:350:2000 --orders-per-quarter 20) || exit 1
+  --guest-orders 20 --delivery-zones TQ8:150:1200,TQ7+TQ9:350:2000 --orders-per-quarter 20 --ready-minutes 25) || exit 1
 step catalog promotion put "$kitchen" WELCOME --percent 10 --for-orders
 step catalog add-members "$kitchen" courier:courier
 for seats in 2 4 8; do
