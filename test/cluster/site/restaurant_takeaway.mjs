@@ -114,6 +114,10 @@ task ("T5: a tip and a promotion code, other VAT for eating in, and the refund o
   const german = await visit (`/orders/${id}`, { user, locale: "de-DE" });
   for (const text of ["Rabatt", "Trinkgeld", "Gestrichene Gerichte", "11,90"]) await see (german, text);
 
+  const { payments: [paid] } = await api ("GET", `/v1/bills/${id}`);
+  await api ("POST", `/v1/payments/${paid.id}/refund`, { amount_minor: 123 });
+  await see (german, "1,23"); // without a reload, although the order itself has not changed
+
   const seated = await order (house, "Ben Okri", [soup], { table: "5" });
   assert.equal ((await api ("GET", `/v1/orders/${seated.id}`)).lines[0].tax_rate, 1900);
 

@@ -12,9 +12,10 @@ type Status = "starting" | "following" | "interrupted";
 async function follow(about: string, signal: AbortSignal, report: (status: Status) => void) {
   let cursor: string | undefined;
   let missed = false;
+  let payments: true | undefined = true;
   while (!signal.aborted) {
     try {
-      const params = { about, cursor, wait_ms: cursor ? WAIT_MS : 0 };
+      const params = { about, payments, cursor, wait_ms: cursor ? WAIT_MS : 0 };
       const page = await read("/v1/events", params, { signal, timeoutMs: 2 * WAIT_MS });
       if (missed || page.events.length > 0) apiEvents.dispatchEvent(new Event("change"));
       // After a full page, skip to the present: the refresh reads the newest state anyway.
@@ -24,6 +25,10 @@ async function follow(about: string, signal: AbortSignal, report: (status: Statu
       await pause(BATCH_MS);
     } catch (error) {
       if (signal.aborted) return;
+      if (payments && isRefusal(error, "UPGRADE_PENDING")) {
+        payments = undefined;
+        continue;
+      }
       // The page's own queries explain a missing permission.
       if (isRefusal(error) && [400, 401, 403, 404].includes(error.problem.status) && !cursor)
         return report("following");

@@ -46,9 +46,13 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
     stage === "held" && isOffered && t("Your price waits for the guest to accept it."),
     booking.replaced &&
       booking.state === "held" &&
-      t(
-        "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
-      ),
+      (booking.auto_move
+        ? t(
+            "The guest has asked to move an existing booking to this date. It moves once this is approved. A higher price needs the guest's consent.",
+          )
+        : t(
+            "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
+          )),
     stage === "held" &&
       !isOffered &&
       booking.pay_later &&
