@@ -115,8 +115,10 @@ static void await_broken_link (struct shard *self)
     const struct raft_configuration *members = raft_configuration (self->raft);
     for (const struct raft_member *member = members->members; member < members->members + members->count; member++) {
         const struct leadership_node *node = node_of (self, member);
-        if (member->rank == 0 && node->far_end != 0)
+        if (member->rank == 0 && node->far_end != 0) {
             self->far_end = node->far_end;
+            return; /* the link still counts as broken */
+        }
     }
     const struct leadership_node *far_end = &self->view->nodes[self->far_end];
     if (far_end->is_silent && !far_end->has_left)

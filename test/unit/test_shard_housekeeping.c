@@ -340,6 +340,16 @@ static void test_shard_housekeeping__the_far_end_of_a_broken_link_need_not_be_a_
     shard_world_settle (w);
 }
 
+static void test_shard_housekeeping__a_link_that_is_known_to_be_broken_delays_no_return (void **state)
+{
+    (void) state;
+    crash_until_led_by (3);
+    const struct leadership_node cut = {.broken_links = 1, .far_end = 9};
+    w->view = (struct leadership_view){.has_trouble = true, .nodes = {[1] = cut, cut, cut, [9] = {.is_silent = true}}};
+    shard_world_run (w, 12000);
+    assert_int_equal (shard_world_leader (w), 1);
+}
+
 static void test_shard_housekeeping__a_full_follower_counts_on_no_unreachable_one (void **state)
 {
     (void) state;
@@ -507,6 +517,8 @@ int main (void)
             test_shard_housekeeping__a_handover_that_a_bad_network_loses_is_soon_repeated, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_slow_node_does_not_lead_for_room_that_is_of_no_use, set_up_balanced, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__a_link_that_is_known_to_be_broken_delays_no_return, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_slow_node_leads_if_only_it_reaches_the_room, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
