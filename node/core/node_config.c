@@ -227,6 +227,9 @@ static void read_cluster (struct reader *reader, struct node_config *config)
         fail_file (reader, status, &why);
     if (reader->failed)
         return;
+    if (config->nodes.node_count == 1 &&
+        identity_file_path (config->grown_path, reader->folder, "cluster.grown", NULL) != STATUS_OK)
+        config->grown_path[0] = '\0';
     if (config->node > config->nodes.node_count) {
         fail (reader, "node = %u, but %s lists %u nodes: correct the number", config->node, nodes_path,
             config->nodes.node_count);

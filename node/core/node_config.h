@@ -74,6 +74,8 @@ struct node_config {
     bool curve;
     struct curve_keys keys; /* of this node, with curve */
     char secret_path[NODE_PATH_BYTES];
+    char
+        grown_path[NODE_PATH_BYTES]; /* the mark that a cluster of one node has grown; "" if nodes.conf lists several */
     uint32_t shards;
     uint32_t replication;
     bool groups;

@@ -36,6 +36,7 @@ static int mark_folder (const char *data, const char *mark)
 int first_node_check (struct node_config *config, const char *path)
 {
     char mark[NODE_PATH_BYTES + sizeof MARK_FILE + 1];
+    config->founded = config->founded || (config->grown_path[0] != '\0' && access (config->grown_path, F_OK) == 0);
     if (!config->founded)
         return NODE_EXIT_OK;
     snprintf (mark, sizeof mark, "%s/" MARK_FILE, config->data);

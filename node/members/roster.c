@@ -71,10 +71,26 @@ static void keep_alone (struct core *core)
         node_halt ("files of the data folder cannot be written: check the disk");
 }
 
+/* Otherwise the first node, if it loses its data, would found a second cluster from a configuration that lists only itself. */
+static void mark_growth (const struct node_config *config)
+{
+    struct identity_error why = {.text = ""};
+    enum status status = identity_file_write (config->grown_path, false,
+        BYTES_LITERAL ("Other nodes have joined. While this file exists, an empty data folder founds no cluster.\n"),
+        &why);
+    if (status != STATUS_OK && status != STATUS_ALREADY_EXISTS)
+        event_log (EVENT_LOG_WARN,
+            "an empty data folder would found a second cluster: set founded = 1 in the configuration",
+            event_log_text ("why", why.text));
+}
+
 void roster_take (struct membership *membership)
 {
     struct core *core = membership->core;
     const struct placement *record = &membership->placement.record;
+    if (core->config.nodes.node_count == 1 && record->members_count > 1 && !core->config.founded &&
+        !core->config.joined)
+        mark_growth (&core->config);
     roster_extend (&core->config.nodes, core->config.curve, record->members, record->members_count);
     if (record->has_rows)
         keep_alone (core);

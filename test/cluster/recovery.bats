@@ -74,3 +74,18 @@ has_five_replicas() { [ "$(replicas_of --shard 0 | wc -w)" = 5 ] && ! maitre nod
   cluster start 1
   cluster wait
 }
+
+@test "the only node of create-cluster founds no second cluster after it has grown and lost its folder" {
+  cluster_new 1
+  cluster add
+  cluster add
+  cluster wait
+  cluster kill 1
+  rm -rf "${CLUSTER:?}/data-1"
+  run timeout 30 "$BIN/maitred" --config "$CLUSTER/node-1.conf"
+  matches '*is empty*' "$output"
+  until_true 20 maitre node replace 1 --no-wait --node 2
+  cluster start 1
+  cluster wait
+  healthy
+}

@@ -131,6 +131,10 @@ void operator_replace_lost (struct sim_client *client, struct fleet_node *node)
         add_node (client, node->number);
     } else if (sim_client_insist (client, METHOD_NUMBER_CLUSTER_REPLACE_NODE,
                    &(struct replace_node_request){.node = node->number}) != NULL) {
+        if (simulation.counts.nodes == 1) { /* as node/daemon/first_node.c decides */
+            node->joined = true;
+            fleet_write_config (node);
+        }
         node->is_lost = false;
         node_start_later (node);
     }
