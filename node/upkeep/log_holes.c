@@ -126,14 +126,27 @@ static enum status close_turn (struct recovery *recovery, struct store_error *wh
     return status;
 }
 
+/* The end of the log can be lost too, and with it the turn that has made an emptied replica anew. */
+static bool lacks_replica (const struct recovery *recovery)
+{
+    const struct core *core = recovery->upkeep->core;
+    bool has_one = false, lacks_one = false;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        has_one = has_one || recovery->found[shard].row.replica != 0;
+        lacks_one = lacks_one || (recovery->found[shard].row.replica == 0 && replica_own_id (core, shard) != 0);
+    }
+    return has_one && lacks_one && !recovery->upkeep->membership->placement.on_disk &&
+           store_suspect (core->store, NULL);
+}
+
 bool log_holes_close (struct recovery *recovery, struct node_error *error)
 {
     struct upkeep *upkeep = recovery->upkeep;
     struct core *core = upkeep->core;
     struct store_error why = {.text = "out of memory"};
-    struct store_hole hole;
+    struct store_hole hole = {0};
     uint32_t lost = 0;
-    bool holed = store_log_holed (core->store, &hole);
+    bool holed = store_log_holed (core->store, &hole) || lacks_replica (recovery);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++)
         check_state (&recovery->found[shard], holed ? recovery->found[shard].lost : recovery->found[shard].damage);
     if (!holed)

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "node/failpoint/failpoint.h"
+#include "node/members/membership.h"
 #include "node/placement/placement.h"
 #include "node/store/log/store_log.h"
 #include "test/support/engine_fixture.h"
@@ -44,11 +45,16 @@ static enum status book (uint32_t node, const struct fixture_offer *offer, uint6
     return fixture_book (&fixture, node, offer, bucket, &id, &reservation, &reply);
 }
 
+static void wipe_part (uint32_t node, const char *part)
+{
+    char command[112];
+    snprintf (command, sizeof command, "rm -rf %s/data-%u%s", fixture.dir, node, part);
+    assert_int_equal (system (command), 0);
+}
+
 static void wipe (uint32_t node)
 {
-    char command[96];
-    snprintf (command, sizeof command, "rm -rf %s/data-%u", fixture.dir, node);
-    assert_int_equal (system (command), 0);
+    wipe_part (node, "");
 }
 
 static struct placement record (uint32_t node)
@@ -116,7 +122,8 @@ static enum node_exit start_in_vain (uint32_t node)
 
 static struct store *open_store (uint32_t node)
 {
-    struct store_options options = {.cluster = fixture.nodes[node].config.nodes.cluster, .node = node};
+    struct store_options options = {
+        .cluster = fixture.nodes[node].config.nodes.cluster, .node = node, .state_from_others = true};
     struct store_error error;
     struct store *store = NULL;
     assert_int_equal (store_open (fixture.nodes[node].config.data, &options, &store, NULL, &error), STATUS_OK);
@@ -265,6 +272,46 @@ static void test_engine_replace__a_replica_that_is_missing_later_is_not_made_aga
     wait_over (3);
     assert_true (record (1).nodes[0].first_replica > held.first + SHARDS);
     assert_int_equal (record (1).nodes[0].retired_count, 2);
+    fixture_close (&fixture);
+}
+
+static void note_id (void *argument, const struct store_replica *row)
+{
+    ((uint64_t *) argument)[row->shard] = row->replica;
+}
+
+static void test_engine_replace__a_first_replica_that_went_with_the_logs_end_is_refilled (void **state)
+{
+    (void) state;
+    uint64_t replicas[SHARDS + 1] = {0};
+    struct store_error error;
+    fixture_init (&fixture, 3, SHARDS);
+    fixture_start_all (&fixture);
+    wait_healthy ();
+    fixture_stop (&fixture, 2, true);
+    struct store *store = open_store (2);
+    const struct store_recovery visitor = {.argument = replicas, .replica = note_id, .entry = note_entry};
+    assert_int_equal (store_log_recover (store, &visitor, &error), STATUS_OK);
+    store_close (&store);
+    wipe_part (2, "/log");
+    store = open_store (2);
+    assert_int_equal (store_log_recover (store, &visitor, &error), STATUS_OK);
+    struct store_turn *turn = store_turn_new (store);
+    for (uint32_t shard = 0; shard < SHARDS; shard++) /* all but the last */
+        assert_int_equal (placement_record_make (turn, shard, replicas[shard]), STATUS_OK);
+    assert_int_equal (store_turn_commit (turn, &error), STATUS_OK);
+    assert_int_equal (store_suspect_set (store, "a torn tail was cut"), STATUS_OK);
+    store_turn_destroy (&turn);
+    store_close (&store);
+    fixture_start (&fixture, 2);
+    wait_healthy ();
+    fixture_stop (&fixture, 2, true);
+    const uint64_t before = replicas[SHARDS];
+    replicas[SHARDS] = 0;
+    store = open_store (2);
+    assert_int_equal (store_log_recover (store, &visitor, &error), STATUS_OK);
+    assert_int_equal (replicas[SHARDS], before);
+    store_close (&store);
     fixture_close (&fixture);
 }
 
@@ -426,6 +473,7 @@ int main (void)
         cmocka_unit_test (test_engine_replace__replicas_that_were_given_up_make_no_quorum),
         cmocka_unit_test (test_engine_replace__an_old_rumour_is_put_right_by_who_knows_the_record),
         cmocka_unit_test (test_engine_replace__a_replica_that_is_missing_later_is_not_made_again),
+        cmocka_unit_test (test_engine_replace__a_first_replica_that_went_with_the_logs_end_is_refilled),
         cmocka_unit_test_teardown (test_engine_replace__a_folder_that_was_refused_may_be_the_new_one, forbid),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
