@@ -65,7 +65,8 @@ bool purge_next_job (struct upkeep *upkeep)
     }
     purge->step = PURGE_IDLE;
     bytes_put_u64 (begun, purge->begun_wall_ms);
-    if (core_file_note (core, PURGED_FILE, bytes_of (begun, sizeof begun)) == STATUS_OK)
+    /* A sync would stop the reactor, and an idle node does not know how slow its disk is. A lost file repeats the purge. */
+    if (store_file_replace (core->store, PURGED_FILE, bytes_of (begun, sizeof begun), false) == STATUS_OK)
         event_log (EVENT_LOG_INFO, "erased data is purged from the files");
     else
         event_log (EVENT_LOG_WARN, "the time of the purge could not be stored, so it is repeated; check the disk");
