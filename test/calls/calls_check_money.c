@@ -97,7 +97,14 @@ static void check_ledger_entry (struct calls_shard *shard, const struct calls_ch
     if (entry == NULL || !key_read_id (change->key, 1, &owner))
         return;
     const struct payment *payment = entry->has_payment ? calls_load (world, TABLE_PAYMENT, &entry->payment) : NULL;
-    if ((entry->kind == ACCOUNT_KIND_DIRECT) != (payment != NULL && payment->has_card_account))
+    const struct payment *before =
+        payment != NULL
+            ? calls_decode (world, &payment_type, calls_row_before (shard, key_entity (TABLE_PAYMENT, &entry->payment)))
+            : NULL;
+    /* The till pays a refund that Stripe has refused. That cash is the provider's own too, and is not at Stripe. */
+    const bool is_cash =
+        entry->kind == ACCOUNT_KIND_DESK && before != NULL && before->from_till_minor != payment->from_till_minor;
+    if (!is_cash && (entry->kind == ACCOUNT_KIND_DIRECT) != (payment != NULL && payment->has_card_account))
         calls_fail ("money in a provider's own Stripe account is mixed with other money", &owner);
     if (entry->kind != ACCOUNT_KIND_PROVIDER)
         return;

@@ -17,7 +17,8 @@ static struct {
     struct inode *folder;
     uint64_t turn, epoch;
     uint64_t outdated_us; /* since when all other nodes know of a later turn */
-    bool restored;        /* and the node has not noticed it */
+    char key[CURVE_KEY_TEXT_LEN + 1];
+    bool restored; /* and the node has not noticed it */
 } image;
 
 bool damage_allowed (struct fleet_node *node)
@@ -159,6 +160,8 @@ static void roll_back (void *argument, uint64_t tag)
     struct fleet_node *node = argument;
     if (!simulation.chaos || image.folder == NULL || image.epoch != history_placement ()->epoch)
         return;
+    if (node->engine != NULL && strcmp (image.key, node->engine->core.config.keys.public_text) != 0)
+        return; /* the image's key may be retired, and then only a replacement lets the node in again */
     if (!others_remember_more (node))
         image.outdated_us = simulation.now_us;
     if (simulation.now_us < image.outdated_us + REMEMBERED_US || !damage_become_fragile (node)) {
@@ -181,6 +184,7 @@ static void take_image (struct fleet_node *node)
         return;
     image.turn = store_turn_last (node->engine->core.store);
     image.folder = disk_clone (disk_find (fleet_disk (node), NULL, FLEET_DATA), true);
+    memcpy (image.key, node->engine->core.config.keys.public_text, sizeof image.key);
     image.epoch = history_placement ()->epoch;
     os_at (simulation.now_us, roll_back, node, 0);
 }
