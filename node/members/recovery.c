@@ -14,6 +14,22 @@ void recovery_overlay (struct membership *membership)
     }
 }
 
+/* A survivor that does not know of the recovery would form a majority with a lost node that is started again. */
+static bool survivors_know (const struct membership *membership, const struct replica *replica)
+{
+    const struct core *core = membership->core;
+    const struct raft_configuration *members = shard_members (replica->core);
+    for (uint32_t i = 0; i < members->count; i++) {
+        const uint32_t node = members->members[i].node;
+        const struct gossip_member *member = gossip_member_by_node (membership->gossip, node);
+        if (node != core->config.node &&
+            placement_member_state (&membership->placement.record, node) != STANDING_LEFT &&
+            (member == NULL || member->condition.recovery < core->recovery.number))
+            return false;
+    }
+    return true;
+}
+
 void recovery_tick (struct membership *membership)
 {
     struct core *core = membership->core;
@@ -26,7 +42,8 @@ void recovery_tick (struct membership *membership)
             continue;
         uint64_t term = placement_forced_term (record, shard, replica->id);
         shard_status_get (replica->core, &status);
-        if (status.term >= term || status.last_index == 0 || status.trust != SHARD_VERIFIED)
+        if (status.term >= term || status.last_index == 0 || status.trust != SHARD_VERIFIED ||
+            !survivors_know (membership, replica))
             continue;
         event_log (EVENT_LOG_WARN, "the shard is recovered from this replica alone", event_log_u64 ("shard", shard),
             event_log_u64 ("index", status.last_index));

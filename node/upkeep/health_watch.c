@@ -189,6 +189,8 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
     condition.has_settled_shards =
         core->rules >= RULES_6 && memchr (core->closed, true, core->config.shards + 1) != NULL;
     condition.settled_shards = condition.has_settled_shards ? recovery_settled_shards (core) : 0;
+    condition.has_recovery = condition.has_settled_shards;
+    condition.recovery = condition.has_recovery ? core->recovery.number : 0;
     compare_fill_condition (core, &condition);
     return condition;
 }

@@ -122,7 +122,7 @@ add_test(NAME sim_lasting_sample COMMAND maitred_sim --lasting --seed 1 --seeds 
 set_tests_properties(sim_lasting_sample PROPERTIES TIMEOUT 1200 LABELS sample COST 10)
 add_test(NAME sim_lasting COMMAND maitred_sim --lasting --seed 1 --seeds 60 --once)
 set_tests_properties(sim_lasting PROPERTIES TIMEOUT 1200 LABELS long)
-add_test(NAME sim_recovery COMMAND maitred_sim --services --families 10000000000 --duration 500 --seed 1 --seeds 8 --once)
+add_test(NAME sim_recovery COMMAND maitred_sim --services --families 10000000000 --duration 500 --seed 1 --seeds 20 --once)
 set_tests_properties(sim_recovery PROPERTIES TIMEOUT 1200 LABELS heavy COST 10)
 add_test(NAME sim_start COMMAND maitred_sim --services --families 80 --duration 500 --seed 1 --seeds 4 --once)
 set_tests_properties(sim_start PROPERTIES TIMEOUT 1200 LABELS heavy)

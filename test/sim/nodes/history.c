@@ -186,8 +186,22 @@ void history_rewind (const struct observed_replica *survivor)
 {
     struct history *self = history_of (survivor->shard);
     uint64_t kept = committed_prefix (survivor);
+    const uint8_t recovery = survivor->node->engine->core.recovery.number;
+    const struct raft_configuration *members = shard_members (survivor->core);
+    for (uint32_t i = 0; i < members->count; i++) {
+        const struct fleet_node *node = &fleet.nodes[members->members[i].node];
+        if (placement_member_state (history_placement (), node->number) != STANDING_LEFT && node->engine != NULL &&
+            node->engine->core.recovery.number < recovery)
+            sim_fail (
+                "shard %u is recovered while node %u would still follow the lost nodes", survivor->shard, node->number);
+    }
+    /* What a lost node has helped to commit since then, before anybody knew of the recovery, cannot be in its plan. */
+    const uint64_t planned = self->committed_at_return != 0 ? self->committed_at_return : UINT64_MAX;
+    self->survivor = survivor->replica->id;
+    self->given_up_below = planned < self->committed ? history_placement ()->recovery.first_replica : 0;
+    self->committed_at_return = 0;
     FOR_EACH_NODE (node)
-        if (!node->is_given_up && node->replicas[survivor->shard] != NULL &&
+        if (kept < planned && !node->is_given_up && node->replicas[survivor->shard] != NULL &&
             committed_prefix (node->replicas[survivor->shard]) > kept)
             sim_fail ("shard %u is recovered from node %u, although node %u has more", survivor->shard,
                 survivor->node->number, node->number);

@@ -48,6 +48,9 @@ struct history {
         uint64_t kept;        /* the last synced entry that no later write replaces */
     } * replicas;
     size_t replicas_count, replicas_size;
+    uint64_t survivor,
+        given_up_below; /* a recovery has dropped entries that the other replicas below this id may have applied */
+    uint64_t committed_at_return; /* when a lost node was started against the operator's word; 0: none was */
 };
 
 /* One incarnation of a replica. */

@@ -273,7 +273,9 @@ static void observe_turn (struct observed_replica *self, const struct shard_effe
     struct history *history = history_of (self->shard);
     history->has_diverged =
         history->has_diverged || (fleet.rows_differ && self->node->number == fleet.victim && !history_matches (self));
-    bool may_differ = history->has_diverged || (self->node->number == fleet.victim && sim_has (SIM_WRONG_ROW));
+    bool may_differ = history->has_diverged ||
+                      (self->replica->id < history->given_up_below && self->replica->id != history->survivor) ||
+                      (self->node->number == fleet.victim && sim_has (SIM_WRONG_ROW));
     if (!history_matches (self) && !may_differ)
         sim_fail ("shard %u: node %u has other rows at %" PRIu64 " than were committed", self->shard,
             self->node->number, self->applied);

@@ -149,6 +149,10 @@ static bool recover (struct sim_client *client)
     if (insist (client, METHOD_NUMBER_CLUSTER_RECOVER, &request) == NULL)
         sim_fail ("the recovery fails: %s", client->answer.message);
     sim_fault_count (SIM_RECOVERY);
+    const struct raft_configuration *members = &history_of (SHARD)->members;
+    const uint32_t late = members->members[sim_below (members->count)].node;
+    if (!is_lost (late)) /* it learns of the recovery after the others */
+        node_pause (&fleet.nodes[late], 400 * SIM_MS);
     return true;
 }
 
@@ -157,6 +161,9 @@ static void require_lost_node_to_stop (struct fleet_node *node)
 {
     uint64_t until_us = simulation.now_us + fleet_stretch (10 * SIM_SECOND);
     node->is_given_up = true;
+    for (uint32_t shard = 1; shard < fleet.shards_count; shard++)
+        if (history_leader (shard) == NULL || history_leader (shard)->status.term < history_placement ()->recovery.term)
+            history_of (shard)->committed_at_return = history_of (shard)->committed;
     for (node_start (node); !node->retired; os_sleep (100 * SIM_MS))
         if (simulation.now_us > until_us)
             sim_fail ("node %u was given up, and keeps running", node->number);
@@ -182,6 +189,8 @@ static void recover_again (struct sim_client *client)
     size_t earlier = request.lost_count;
     await_health ();
     os_sleep (SIM_SECOND);
+    for (uint32_t shard = 1; shard < fleet.shards_count; shard++)
+        history_of (shard)->committed_at_return = 0;
     choose_lost (probe_shards ());
     if (!system_shard_survives ()) {
         request.lost_count = earlier;
