@@ -364,7 +364,7 @@ static enum status check_record (struct reader *reader, struct registry_record *
     bool complete = record->last_index >= record->compact_index;
     registry_trim (record);
     if (record->last_index > record->compact_index && !record->broken)
-        complete = record->runs[record->run_first].first_index <= record->compact_index + 1;
+        complete = registry_run_of (record, record->compact_index + 1) != NULL;
     if (!complete)
         registry_break (record, record->compact_index + 1);
     store->holed = store->holed || record->broken;

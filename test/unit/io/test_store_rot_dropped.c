@@ -52,10 +52,43 @@ static void test_store_rot_dropped__turns_stand_again_where_the_batch_that_dropp
     fixture_rig_close (&rig);
 }
 
+/* A snapshot has moved the log to 260, and the turn that then emptied the replica is lost. Its cut was written again. */
+static void test_store_rot_dropped__a_log_without_entries_above_its_cut_is_lost (void **state)
+{
+    (void) state;
+    char wal[FIXTURE_PATH_MAX * 2];
+    struct fixture_rig rig;
+    struct store_error error;
+    size_t before_emptied = 0;
+    fixture_rig_init (&rig);
+    fixture_found (rig.turn, 1, 1);
+    assert_int_equal (store_turn_hard_state (rig.turn, 1, 1, 1, 0), STATUS_OK);
+    fixture_commit (rig.turn);
+    for (int i = 0; i < 2; i++) {
+        uint32_t fresh;
+        before_emptied = fixture_newest (rig.dir, "log", ".log", wal);
+        assert_int_equal (store_state_fresh (rig.store, 1, 1, &fresh, &error), STATUS_OK);
+        assert_int_equal (
+            store_turn_install (rig.turn, 1, 1, fresh, i == 0 ? 260 : 0, i == 0, BYTES_LITERAL ("members"), false),
+            STATUS_OK);
+        fixture_commit (rig.turn);
+    }
+    assert_int_equal (store_turn_compact (rig.turn, 1, 1, 0, 0, BYTES_LITERAL ("members")), STATUS_OK);
+    fixture_commit (rig.turn);
+    fixture_rig_kill (&rig);
+    fixture_newest (rig.image, "log", ".log", wal);
+    fixture_flip_bit (wal, before_emptied + 20, 1);
+    fixture_rig_start (&rig, rig.image);
+    assert_non_null (fixture_replica (&rig.recovered, 1, 1)->lost);
+    fixture_rig_stop (&rig);
+    fixture_rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_store_rot_dropped__turns_stand_again_where_the_batch_that_dropped_them_is_lost),
+        cmocka_unit_test (test_store_rot_dropped__a_log_without_entries_above_its_cut_is_lost),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
