@@ -141,6 +141,7 @@ static bool open_store (struct core *core, struct node_error *error)
         .cluster = core->config.nodes.cluster,
         .node = core->config.node,
         .state_from_others = core->config.replication > 1 && core->config.nodes.node_count > 1,
+        .may_grow = core->config.replication > 1,
         /* Not the same on all nodes: one whose disk takes a full memtable is then the only one, and the others are a majority. */
         .log_memtable_bytes =
             (memtable < LOG_MEMTABLE_MOST ? memtable : LOG_MEMTABLE_MOST) / 8 * (8 - core->config.node % 3),

@@ -59,14 +59,16 @@ struct placed_member *roster_describe (struct core *core, uint32_t count)
 }
 
 /* For the next start, which opens the databases before it knows any other node. */
-static void keep_alone (struct core *core)
+static void keep_alone (struct core *core, bool is_changing)
 {
     uint8_t *before = NULL;
     size_t len = 0;
     enum status status = store_file_get (core->store, STORE_ALONE_FILE, &before, &len);
     bool alone = roster_count (core) == 1, was = status == STATUS_OK && len > 0;
     free (before);
-    if (alone != was &&
+    /* The configuration of a first node lists no other, however many have joined. */
+    bool has_grown = status == STATUS_NOT_FOUND && core->config.node == 1 && roster_count (core) >= 3 && !is_changing;
+    if ((alone != was || has_grown) &&
         store_file_put (core->store, STORE_ALONE_FILE, bytes_of ((const uint8_t *) "1", alone)) != STATUS_OK)
         node_halt ("files of the data folder cannot be written: check the disk");
 }
@@ -93,7 +95,7 @@ void roster_take (struct membership *membership)
         mark_growth (&core->config);
     roster_extend (&core->config.nodes, core->config.curve, record->members, record->members_count);
     if (record->has_rows)
-        keep_alone (core);
+        keep_alone (core, record->has_running);
 }
 
 static bool has_name (const char *text)

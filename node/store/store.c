@@ -114,8 +114,9 @@ static void ask_alone (struct store *store)
     size_t len = 0;
     enum status status = store_file_get (store, STORE_ALONE_FILE, &content, &len);
     free (content);
-    if (status != STATUS_NOT_FOUND && (status != STATUS_OK || len > 0))
-        store->options.state_from_others = false;
+    if (status != STATUS_NOT_FOUND)
+        store->options.state_from_others =
+            status == STATUS_OK && len == 0 && (store->options.state_from_others || store->options.may_grow);
 }
 
 static enum status open_databases (struct store *store, bool *created, struct store_error *error)

@@ -75,6 +75,18 @@ has_five_replicas() { [ "$(replicas_of --shard 0 | wc -w)" = 5 ] && ! maitre nod
   cluster wait
 }
 
+@test "the first node of a cluster that has grown repairs a state database that does not open" {
+  cluster_new 1
+  cluster add
+  cluster add
+  cluster wait
+  cluster stop 1
+  echo 'not a manifest' >"$CLUSTER/data-1/state/CURRENT"
+  cluster start 1
+  cluster wait
+  compgen -G "$CLUSTER/data-1/damaged-*"
+}
+
 @test "the only node of create-cluster founds no second cluster after it has grown and lost its folder" {
   cluster_new 1
   cluster add

@@ -66,6 +66,7 @@ struct store_options {
     bool
         state_from_others; /* peers hold the same: a state database that does not open is set aside, and of a log that cannot be
                                read what is left is gone on with */
+    bool may_grow;         /* shards get further replicas when nodes join: see STORE_ALONE_FILE */
 };
 
 struct store_identity {
@@ -115,7 +116,8 @@ WARN_UNUSED enum status store_suspect_clear (struct store *store);
 WARN_UNUSED enum status store_file_put (struct store *store, const char *name, struct bytes content);
 /* Unless it `syncs`, a power failure can leave the file old or corrupt. */
 WARN_UNUSED enum status store_file_replace (struct store *store, const char *name, struct bytes content, bool syncs);
-/* Not empty: the cluster shrank to this node, and whatever store_options.state_from_others says, nobody has the rest. */
+/* If it exists, it overrides store_options.state_from_others. Not empty: the cluster shrank to this node. Empty: it has
+ * grown, and its shards have further replicas. */
 #define STORE_ALONE_FILE "alone"
 WARN_UNUSED enum status store_file_get (struct store *store, const char *name, uint8_t **data, size_t *len);
 
