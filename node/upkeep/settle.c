@@ -45,11 +45,16 @@ static bool drop_all (struct upkeep *upkeep, struct store_turn *turn, struct sto
     if (store_turn_commit (turn, why) != STATUS_OK)
         node_halt ("replicas cannot be dropped: %s", why->text);
     failpoint_pass (FAILPOINT_REPLICA_DROP_AFTER);
+    const bool had_suspects = core->suspects > 0;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
         if (replica != NULL && replica->id != replica_own_id (core, shard) && may_drop (core, replica))
             drop (upkeep, replica);
     }
+    /* The mark would make all replicas suspect at the next start. A node that is about to restart may have set it anew. */
+    if (had_suspects && core->suspects == 0 && core->exit == NODE_EXIT_OK &&
+        store_suspect_clear (core->store) != STATUS_OK)
+        node_halt ("the suspect mark cannot be removed");
     store_turn_reset (turn);
     return over;
 }

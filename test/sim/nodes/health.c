@@ -44,6 +44,8 @@ static const char *node_obstacle (const struct fleet_node *node)
         return "is not ready";
     if (core->suspects > 0)
         return "is suspect";
+    if (core->replicas_count > 0 && store_suspect (core->store, NULL))
+        return "has no suspect replica, but would be suspect again after a restart";
     if (node->engine->upkeep.mending != MEND_NONE || node->engine->upkeep.quarantined > 0)
         return "is repairing its state";
     if (core->map.epoch < history_placement ()->epoch)
