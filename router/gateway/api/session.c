@@ -151,11 +151,19 @@ static struct session *read_cookie (struct exchange *exchange)
 
 void session_finish (struct exchange *exchange)
 {
-    const struct session *session = exchange->session;
+    struct session *session = exchange->session;
     /* The proxy in front says so where it does TLS: over plain HTTP a browser would drop the cookie. */
     const char *secure = visitor_uses_tls (exchange) ? "; Secure" : "";
     char id[ID_TEXT_LEN + 1];
-    if (session == NULL || !session->changed)
+    if (session == NULL)
+        return;
+    /* This call may have ended the cookie's own session. Nodes learn that a moment later, but a refresh finds out at once. */
+    if (exchange->route != NULL && exchange->route->method == METHOD_NUMBER_AUTH_UNLINK_IDENTITY &&
+        exchange->code < MHD_HTTP_MULTIPLE_CHOICES) {
+        session->expires_ms = 0;
+        session->changed = true;
+    }
+    if (!session->changed)
         return;
     if (session->ended) {
         answer_header (
