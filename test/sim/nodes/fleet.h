@@ -51,7 +51,7 @@ struct fleet_node {
     bool stopping;
     bool ready;            /* what /readyz says */
     uint64_t errors_known; /* of its disk when it started */
-    uint64_t started_us;
+    uint64_t started_us, first_started_us;
     uint64_t paused_until_us;
     char last_error[400];
     void (*visit) (struct fleet_node *node); /* runs once on its reactor, between two loop iterations */

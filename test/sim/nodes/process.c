@@ -10,6 +10,8 @@
 #include "test/sim/rocksdb/model.h"
 #include "node/engine/engine_internal.h"
 
+#define ALONE_US (2000 * SIM_MS) /* a copy that has not heard the original for so long may take its place */
+
 struct fleet_node *node_running (void)
 {
     return os.process != NULL ? os.process->user : NULL;
@@ -52,6 +54,20 @@ static bool has_left (const struct fleet_node *node)
     return placement_member_state (history_placement (), node->number) >= STANDING_LEAVING;
 }
 
+/* A copy that served while the original was down has moved there, and the original stops when it returns. The operator then
+ * keeps the copy's machine. Returns false if the original had no such reason to stop. */
+static bool move_to_copy (struct fleet_node *node)
+{
+    struct fleet_node *copy = &fleet.nodes[0];
+    if (copy->number != node->number || copy->retired || node->started_us < copy->first_started_us + ALONE_US)
+        return false;
+    sim_trace ("node %u: its copy has taken its place", node->number);
+    node_kill (copy);
+    copy->retired = true;
+    node->machine = copy->machine;
+    return true;
+}
+
 static void exited (struct os_process *process, int status)
 {
     struct fleet_node *node = process->user;
@@ -64,6 +80,8 @@ static void exited (struct os_process *process, int status)
     if (status == NODE_EXIT_HALTED || status == NODE_EXIT_RESOURCES)
         is_expected = disk_failed || (is_victim && fleet.log_damaged);
     if (status == NODE_EXIT_FOLDER && is_victim && sim_has (SIM_WIPE)) /* the others know another folder */
+        is_expected = true;
+    if (status == NODE_EXIT_FOLDER && strstr (node->last_error, "the same identity") != NULL && move_to_copy (node))
         is_expected = true;
     if (status == NODE_EXIT_DAMAGE && is_victim && fleet.log_damaged)
         is_expected = node->is_lost = true;
@@ -211,6 +229,8 @@ void node_start (struct fleet_node *node)
     os.machines[node->machine].off = false;
     node->errors_known = fleet_disk (node)->errors;
     node->started_us = simulation.now_us;
+    if (node->first_started_us == 0)
+        node->first_started_us = node->started_us;
     node->last_error[0] = '\0';
     struct os_process *process = node->process = os_process_new (node->machine, name);
     process->owns_heap = true;
