@@ -74,6 +74,12 @@ add_executable(maitred_sim_scale scale/main.c)
 target_link_libraries(maitred_sim_scale PRIVATE simulator)
 add_test(NAME sim_scale COMMAND maitred_sim_scale 9 groups)
 
+add_executable(maitred_sim_case cases/main.c)
+target_link_libraries(maitred_sim_case PRIVATE simulator)
+foreach(name slow_purge suspect_leaves)
+  add_test(NAME sim_case_${name} COMMAND maitred_sim_case ${name})
+endforeach()
+
 # The simulation of gossip alone, with a binary of its own.
 file(GLOB sources CONFIGURE_DEPENDS gossip/*.c)
 add_executable(maitred_sim_gossip ${sources} planted.c)

@@ -1,0 +1,128 @@
+/* maitred_sim_case: sequences of faults that are too rare to leave to the seeds. Each is set up step by step in the simulator. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/engine/engine_internal.h"
+#include "schemas/generated/methods.h"
+#include "test/sim/workload/client.h"
+
+#define PATIENCE_US (60 * SIM_SECOND)
+
+static void await_health (void)
+{
+    const uint64_t until_us = simulation.now_us + PATIENCE_US;
+    for (const char *obstacle; (obstacle = health_obstacle (0)) != NULL; os_run_for (100 * SIM_MS))
+        if (simulation.now_us > until_us)
+            sim_fail ("the cluster is not healthy: %s", obstacle);
+}
+
+static void await (bool (*holds) (const struct fleet_node *), const struct fleet_node *node, const char *what)
+{
+    const uint64_t until_us = simulation.now_us + PATIENCE_US;
+    for (; !holds (node); os_run_for (SIM_MS / 10))
+        if (simulation.now_us > until_us)
+            sim_fail ("node %u: %s does not happen", node->number, what);
+}
+
+static void found (uint32_t nodes, uint32_t replication)
+{
+    fleet.nodes_count = nodes;
+    fleet.busy_shards = 1;
+    fleet.shards_count = 2;
+    fleet.replication = replication;
+    fleet_found ();
+    await_health ();
+}
+
+/* ---- a disk becomes slow during a purge */
+
+static bool is_rewriting (const struct fleet_node *node)
+{
+    return node->engine->upkeep.purge.step == PURGE_REWRITING;
+}
+
+static bool has_purged_unsuspected (const struct fleet_node *slow)
+{
+    FOR_EACH_NODE (node)
+        if (gossip_member_by_node (node->engine->membership.gossip, slow->number)->state != GOSSIP_ALIVE)
+            sim_fail ("node %u suspects node %u, whose only fault is a slow disk", node->number, slow->number);
+    return !is_rewriting (slow);
+}
+
+static void slow_purge (void)
+{
+    struct fleet_node *node = &fleet.nodes[1];
+    fleet.limits.purge_ms = 60000;
+    found (3, 3);
+    await (is_rewriting, node, "a purge");
+    fleet_disk (node)->sync_delay_us = 3 * SIM_SECOND;
+    await (has_purged_unsuspected, node, "the end of the purge");
+    for (int i = 0; i < 1000; i++, os_run_for (10 * SIM_MS))
+        has_purged_unsuspected (node);
+}
+
+/* ---- a node's last suspect replica leaves it */
+
+static void *set_replication (void *replication)
+{
+    struct sim_client client;
+    const struct set_replication_request request = {.has_replication = true, .replication = *(uint32_t *) replication};
+    sim_client_open (&client);
+    if (sim_client_insist (&client, METHOD_NUMBER_CLUSTER_SET_REPLICATION, &request) == NULL)
+        sim_fail ("the replication cannot be set: %s", client.answer.message);
+    maitre_reply_destroy (&client.reply);
+    maitre_destroy (&client.handle);
+    return NULL;
+}
+
+static void mark_suspect (struct fleet_node *node)
+{
+    if (store_suspect_set (node->engine->core.store, "the test says so") != STATUS_OK)
+        sim_fail ("the suspect mark cannot be written");
+}
+
+static bool has_one_suspect (const struct fleet_node *node)
+{
+    return node->engine != NULL && node->engine->core.suspects == 1;
+}
+
+/* Two of five nodes lose their replica of shard 1, and each node is tried. Health includes that no mark is left. */
+static void suspect_leaves (void)
+{
+    unsigned left = 0;
+    found (5, 5);
+    FOR_EACH_NODE (node) {
+        node->visit = mark_suspect;
+        os_run_for (SIM_SECOND);
+        fleet.deaf_nodes = 1U << node->number;
+        node_kill (node);
+        await (has_one_suspect, node, "a start with one replica that stays suspect");
+        os_call (fleet.clients, set_replication, &(uint32_t){3});
+        os_run_for (10 * SIM_SECOND);
+        left += node->engine->core.replicas[1] == NULL;
+        fleet.deaf_nodes = 0;
+        await_health ();
+        os_call (fleet.clients, set_replication, &(uint32_t){5});
+        await_health ();
+    }
+    if (left == 0)
+        sim_fail ("no replica has left while it was suspect");
+}
+
+int main (int argc, char **argv)
+{
+    static const struct {
+        const char *name;
+        void (*run) (void);
+    } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}};
+    for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
+        if (strcmp (argv[1], cases[i].name) != 0)
+            continue;
+        sim_begin (
+            &(struct sim_options){.seed = 1, .services = true, .trace = argc > 2 && strcmp (argv[2], "--trace") == 0});
+        cases[i].run ();
+        sim_exit (0);
+    }
+    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves [--trace]\n", stderr);
+    return 2;
+}
