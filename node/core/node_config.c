@@ -290,13 +290,13 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     "cluster/key",
     /* The number of shards that the cluster was created with. It cannot be changed. Default: 64. */
     "cluster/shards",
-    /* The replication factor that the cluster was created with. It cannot be changed. Default: 3. */
+    /* The replication factor that the cluster was created with. It cannot be changed here. Default: 3. */
     "cluster/replication",
     /* 1 if the cluster was created with its shards on groups of nodes. It cannot be changed here; use `maitre cluster
      * regroup`. Default: 0. */
     "cluster/groups",
-    /* A node that is unreachable for this many seconds is removed automatically. The maximum is one year. Use the
-     * same value on all nodes. Default: 0 (never). */
+    /* A node that is unreachable for this many seconds is removed automatically, unless too few nodes would remain
+     * or an upgrade is in progress. Use the same value on all nodes. Default: 0 (never). */
     "cluster/replace_after_s",
     /* A leader that is silent for this long is replaced, within twice this time. For slow links, set it to ten round
      * trips; the timeouts of links and gossip grow with it. A killed process is noticed without this wait. Use the same
@@ -308,7 +308,7 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
      * file descriptors (`ulimit -n`) for them, and logs it if that is fewer. Default: 4096. */
     "limits/connections",
     /* The requests per second, and the burst, allowed to each user or API key. Further requests get `RATE_LIMIT`. All
-     * callers without a token share one allowance. Default: 0 (no limit). */
+     * callers without a token share one allowance. Default: 0 (no limit, and a burst of `rate_per_s`). */
     "limits/rate_per_s", "limits/rate_burst",
     /* The number of passwords waiting to be checked. Further logins get `PASSWORD_QUEUE_FULL`. Default: 64. */
     "limits/password_queue",
@@ -326,7 +326,8 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     /* The longest time that a graceful stop may take. The systemd unit kills the node after 15 seconds
      * (`TimeoutStopSec`). Default: 8000. */
     "limits/drain_ms",
-    /* The longest interval between flushes of the state to disk. Default: 30000. */
+    /* The longest interval between flushes of the state to disk. Default: 30000, or 600000 while less than 256 KiB
+     * has changed. */
     "limits/flush_ms",
     /* The state is also flushed whenever the replication log has grown by this much. Default: a quarter of
      * `memory_mib`, but between 4 and 64. */
