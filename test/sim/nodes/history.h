@@ -69,6 +69,7 @@ struct observed_replica {
     uint64_t synced_sequence;
     uint64_t unarchived, archived_ms; /* what it had written back before it knew of an archive; how far that has come */
     uint64_t round_sent, round_answered, appends_sent;
+    uint64_t searches;     /* that were sent to it, and not answered from a report */
     struct observed_read { /* as of its arrival */
         uint64_t token, committed, last_sent, round_sent, term;
         bool is_alone;

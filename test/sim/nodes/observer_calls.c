@@ -15,6 +15,7 @@ void observer_calls_event (struct observed_replica *self, const struct shard_eve
         self->round_answered = sim_max (self->round_answered, event->raft->round);
     if (event->type != SHARD_EVENT_CALL)
         return;
+    self->searches += event->call.method->number == METHOD_NUMBER_AVAIL_SEARCH;
     if (is_read (event->call.method)) {
         self->reads[event->call.token % SIM_COUNT (self->reads)] = (struct observed_read){.token = event->call.token,
             .committed = history_of (self->shard)->committed,

@@ -57,10 +57,10 @@ static void require_followers_to_apply (uint32_t shard)
 static void require_local_search (struct sim_client *client, const struct observed_replica *leader)
 {
     const struct fleet_node *follower = node_at (leader->shard, node_at (leader->shard, 0) == leader->node);
-    uint64_t round = leader->round_sent;
+    uint64_t searches = leader->searches;
     for (int i = 0; i < BOOKINGS; i++, os_sleep (APPLY_US / 2))
         probe_require (client, PROBE_SEARCH, leader->shard, follower->number);
-    if (leader->round_sent - round >= BOOKINGS)
+    if (leader->searches - searches >= BOOKINGS)
         sim_fail ("shard %u is idle, and each search of a follower takes a round of heartbeats", leader->shard);
 }
 
