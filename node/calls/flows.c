@@ -9,6 +9,7 @@
 #define REQUEST_BYTES_MAX REGISTER_IDENTITY_REQUEST_ENCODED_MAX /* the largest */
 #define CLOCKS_AGREE_MS 60000
 #define OPTIONAL_PATIENCE_MS 1000
+#define SYSTEM_WRITE_HASH 0 /* of the request id of a write to the system shard */
 
 static void fail (struct flow *flow, struct call *call, const struct route_answer *answer)
 {
@@ -48,12 +49,18 @@ static void answered (void *asker, struct call *own, const struct route_answer *
         flow->replayed = answer->replayed;
     if (own->method->reply == &empty_type)
         return;
+    if (own->method == call->method && answer->body.len > sizeof flow->answer) { /* no step could read it */
+        call_answer (flow->calls, call, &(struct route_answer){.replayed = answer->replayed, .body = answer->body});
+        return;
+    }
     flow->answer_len = answer->body.len <= sizeof flow->answer ? answer->body.len : 0;
     if (flow->answer_len > 0)
         memcpy (flow->answer, answer->body.data, flow->answer_len);
 }
 
-static void send_own (struct flow *flow, uint32_t number, const void *request, bool as_client)
+enum sender { AS_NODE, AS_CLIENT, AS_CLIENT_TO_SYSTEM };
+
+static void send_own (struct flow *flow, uint32_t number, const void *request, enum sender sender)
 {
     const struct method *method = method_by_number (number);
     struct call *call = flow->call;
@@ -72,8 +79,10 @@ static void send_own (struct flow *flow, uint32_t number, const void *request, b
     }
     if (!flow->optional)
         own->deadline_ms = call->deadline_ms;
-    own->shard = method->route == ROUTE_NONE ? 0 : placement_shard (hash, flow->calls->core->config.shards);
-    if (as_client || number == METHOD_NUMBER_AUTH_LOGIN || number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD)
+    own->shard = method->route == ROUTE_NONE || sender == AS_CLIENT_TO_SYSTEM
+                     ? 0
+                     : placement_shard (hash, flow->calls->core->config.shards);
+    if (sender != AS_NODE || number == METHOD_NUMBER_AUTH_LOGIN || number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD)
         own->principal = call->principal;
     if (method == call->method) {
         own->request_id = call->request_id;
@@ -98,7 +107,7 @@ void flow_ask (struct flow *flow, uint32_t method, const void *request, const ch
 {
     flow->tolerated = tolerated;
     flow->step = then;
-    send_own (flow, method, request, false);
+    send_own (flow, method, request, AS_NODE);
 }
 
 void flow_try (struct flow *flow, uint32_t method, const void *request, flow_step *then)
@@ -111,7 +120,14 @@ void flow_pass (struct flow *flow, flow_step *then)
 {
     flow->tolerated = NULL;
     flow->step = then;
-    send_own (flow, flow->call->method->number, &flow->request, true);
+    send_own (flow, flow->call->method->number, &flow->request, AS_CLIENT);
+}
+
+void flow_pass_to_system (struct flow *flow, flow_step *then)
+{
+    flow->tolerated = "WRONG_SHARD";
+    flow->step = then;
+    send_own (flow, flow->call->method->number, &flow->request, AS_CLIENT_TO_SYSTEM);
 }
 
 bool flow_read (struct flow *flow, const struct codec_type *type, void *value)
@@ -176,6 +192,8 @@ static flow_step *first_step (const struct calls *calls, const struct call *call
         return registers_address (body) ? flow_register : NULL;
     case METHOD_NUMBER_AUTH_CHANGE_EMAIL:
         return flow_change_email;
+    case METHOD_NUMBER_CALL_OUTCOME:
+        return id_hash (&call->request_id) == SYSTEM_WRITE_HASH && !call_is_by_mail_link (call) ? flow_outcome : NULL;
     case METHOD_NUMBER_CATALOG_DECIDE_APPLICATION:
         return calls->core->rules >= RULES_5 ? flow_decide_application : NULL;
     default:

@@ -1,4 +1,4 @@
-/* A call about an account that the receiving node answers by making other calls, one after the other. Unlike a lookup, it
+/* A call, mostly about an account, that the receiving node answers by making other calls, one after the other. Unlike a lookup, it
  * chooses each from the previous answer. Internal to flows.c and flows_*.c.
  *
  * Invariants
@@ -43,6 +43,7 @@ struct flow {
         struct decide_application_request decide;
         struct login_request unlink;
         struct revoke_sessions_request revoke;
+        struct outcome_request outcome;
     } request;
     size_t answer_len;
     uint8_t answer[2048]; /* the last one that was not of the type `empty` */
@@ -80,6 +81,8 @@ void flow_ask (struct flow *flow, uint32_t method, const void *request, const ch
 void flow_try (struct flow *flow, uint32_t method, const void *request, flow_step *then);
 /* Makes the client's own write, as the client and with their request id. */
 void flow_pass (struct flow *flow, flow_step *then);
+/* The same in the system shard. If that does not take the call, as before cluster version 6, the last answer stays. */
+void flow_pass_to_system (struct flow *flow, flow_step *then);
 /* Decodes the last answer, which the value borrows from until the next question. False after refusing. */
 bool flow_read (struct flow *flow, const struct codec_type *type, void *value);
 /* Answers the client with the last answer. */
@@ -91,6 +94,6 @@ void flow_end_identity_tokens (struct flow *flow, flow_step *then);
 /* The first steps. */
 flow_step flow_login_by_email, flow_forgot_by_email, flow_confirm_email, flow_claim_aliases, flow_login_by_identity,
     flow_link_identity, flow_save_booking, flow_prove_email, flow_register, flow_change_email, flow_start_registration,
-    flow_decide_application, flow_unlink_identity, flow_revoke_again;
+    flow_decide_application, flow_unlink_identity, flow_revoke_again, flow_outcome;
 
 #endif

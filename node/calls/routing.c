@@ -91,7 +91,7 @@ void call_route_here (struct calls *calls, struct call *call, struct bytes body)
     if (value == NULL)
         return;
     uint32_t hash;
-    if (has_route (call->method)) {
+    if (has_route (call->method) && services_route_binds (call->method, call->shard, core->rules)) {
         if (method_routing_hash (call->method, value, &hash) != STATUS_OK ||
             placement_shard (hash, core->config.shards) != call->shard) {
             refuse_wrong_shard (calls, call);

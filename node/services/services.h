@@ -204,4 +204,7 @@ bool services_check_ids (struct state *state, char *report, size_t report_size);
 bool services_check_inventory (
     const struct services_config *config, struct state *state, struct arena *arena, char *report, size_t report_size);
 
+/* Whether the method's route must name this shard. call.Outcome is also asked in the system shard. */
+bool services_route_binds (const struct method *method, uint32_t shard, uint64_t rules);
+
 #endif

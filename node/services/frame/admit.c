@@ -1,13 +1,21 @@
 #include "node/services/frame/admit.h"
 
 #include "node/services/business/business.h"
+#include "node/services/services.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/methods.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
+bool services_route_binds (const struct method *method, uint32_t shard, uint64_t rules)
+{
+    return method->route != ROUTE_NONE &&
+           (shard != 0 || rules < RULES_6 || method->number != METHOD_NUMBER_CALL_OUTCOME);
+}
+
 bool call_routes_here (struct service_call *call)
 {
-    if (call->method->route == ROUTE_NONE)
+    if (!services_route_binds (call->method, call->config->shard, call->rules))
         return true;
     maitre_assert (call->method->route_path[0] != '\0');
     uint32_t hash = 0;

@@ -1,4 +1,4 @@
-/* maitred_sim_case: sequences of faults that are too rare to leave to the seeds. Each is set up step by step in the simulator. */
+/* maitred_sim_case: sequences that are too rare to leave to the seeds. Each is set up step by step in the simulator. */
 #include <stdio.h>
 #include <string.h>
 
@@ -109,12 +109,45 @@ static void suspect_leaves (void)
         sim_fail ("no replica has left while it was suspect");
 }
 
+/* ---- the outcome of a write to the system shard */
+
+static uint64_t outcome_of (struct sim_client *client, struct id request_id)
+{
+    const struct outcome_reply *reply = sim_client_call (
+        client, METHOD_NUMBER_CALL_OUTCOME, &(struct outcome_request){.request_id = request_id}, 0, NULL);
+    if (reply == NULL)
+        sim_fail ("call.Outcome fails: %s", client->answer.message);
+    return reply->state;
+}
+
+static void *ask_outcomes (void *unused)
+{
+    const struct note_backup_request note = {0};
+    const struct id sent = id_make (os_true_wall_ms (), 0, 1), late = id_make (os_true_wall_ms (), 0, 2);
+    struct sim_client client;
+    sim_client_open (&client);
+    if (sim_client_call (&client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &note, 0, &sent) == NULL ||
+        outcome_of (&client, sent) != OUTCOME_STATE_APPLIED)
+        sim_fail ("call.Outcome does not find a write to the system shard");
+    if (outcome_of (&client, late) != OUTCOME_STATE_FENCED ||
+        sim_client_call (&client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &note, 0, &late) != NULL ||
+        strcmp (client.answer.reason, "FENCED") != 0)
+        sim_fail ("call.Outcome does not fence a write to the system shard");
+    return unused;
+}
+
+static void system_outcome (void)
+{
+    found (4, 3);
+    os_call (fleet.clients, ask_outcomes, NULL);
+}
+
 int main (int argc, char **argv)
 {
     static const struct {
         const char *name;
         void (*run) (void);
-    } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}};
+    } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"system_outcome", system_outcome}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;
@@ -123,6 +156,6 @@ int main (int argc, char **argv)
         cases[i].run ();
         sim_exit (0);
     }
-    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves [--trace]\n", stderr);
+    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|system_outcome [--trace]\n", stderr);
     return 2;
 }

@@ -236,7 +236,8 @@ bool outcomes_answer (struct service_call *call, bool check_future)
 {
     maitre_assert (!call->answered);
     maitre_assert (call->time_ms == call->meta->log_time_ms);
-    if (call->method->class == METHOD_WRITE && !service_is_local (call, &call->request_id)) {
+    const bool asks_system = call->config->shard == 0 && call->method->number == METHOD_NUMBER_CALL_OUTCOME;
+    if (call->method->class == METHOD_WRITE && !asks_system && !service_is_local (call, &call->request_id)) {
         service_refuse (call, STATUS_INVALID_ARGUMENT, "WRONG_SHARD",
             "the request id's placement hash belongs to another shard; make the id with the hash of what the call is "
             "about",
