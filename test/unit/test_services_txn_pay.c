@@ -415,6 +415,26 @@ static void test_services_txn__two_desks_that_add_at_once_cut_no_list (void **st
     assert_int_equal (whole.total_minor, 18 * 500);
 }
 
+static void test_services_txn__no_hold_outlasts_an_item_of_a_part (void **state)
+{
+    (void) state;
+    struct put_offer_request hourly = sell_by ((struct policy){.has_approval = true, .approval = true});
+    const uint64_t hour = w->now_ms / 3600000 + 1, end_ms = (hour + 1) * 3600000;
+    hourly.offer = id_make (o->now_ms, id_hash (&music), ++o->serial);
+    hourly.has_bucket_kind = true;
+    hourly.bucket_kind = BUCKET_KIND_HOUR;
+    hourly.first_bucket = hourly.last_bucket = hour;
+    music = world_put_offer (o, &hourly);
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_REQUEST);
+    const struct id id = world_id (w);
+    items[1].first = hour;
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, vote ()), STATUS_OK);
+    assert_int_equal (world_reservation (w, &request.reservation).hold_expires_ms, end_ms);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -425,6 +445,7 @@ int main (void)
             test_services_txn__one_amount_is_due__before_the_part_has_heard, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_txn__late_news_does_not_undo_a_reinstatement, setup, teardown),
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
+        cmocka_unit_test_setup_teardown (test_services_txn__no_hold_outlasts_an_item_of_a_part, setup, teardown),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),

@@ -29,6 +29,8 @@ void hold_limit_answer (struct hold_limits *limits, const struct offer_head *hea
 
 /* `until_ms`, or the end of the first of these items that has yet to end, if that is earlier. */
 uint64_t hold_deadline (struct service_call *call, const struct reserve_item *items, size_t count, uint64_t until_ms);
+/* The same for all items of a reservation, also those of its parts. */
+uint64_t hold_whole_deadline (struct service_call *call, const struct reservation *held, uint64_t until_ms);
 
 /* How long a request may hold these offers: those that need no approval allow it no longer than a hold. UINT64_MAX: all
  * of them need approval. */

@@ -67,3 +67,11 @@ uint64_t hold_deadline (struct service_call *call, const struct reserve_item *it
     }
     return until_ms;
 }
+
+uint64_t hold_whole_deadline (struct service_call *call, const struct reservation *held, uint64_t until_ms)
+{
+    for (size_t i = 0; i < held->parts_count; i++)
+        if (held->parts[i].hold_until_ms > call->time_ms && held->parts[i].hold_until_ms < until_ms)
+            until_ms = held->parts[i].hold_until_ms;
+    return hold_deadline (call, held->items, held->items_count, until_ms);
+}

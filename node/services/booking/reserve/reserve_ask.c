@@ -91,8 +91,8 @@ bool reserve_await_customer (struct service_call *call, struct reservation *appr
         (!approved->pay_later || reserve_deposits_are_paid (call, approved)))
         return false;
     hold_remove (call, approved);
-    approved->hold_expires_ms = hold_deadline (call, approved->items, approved->items_count,
-        approved->hold_expires_ms + (call->time_ms - approved->created_ms));
+    approved->hold_expires_ms =
+        hold_whole_deadline (call, approved, approved->hold_expires_ms + (call->time_ms - approved->created_ms));
     approved->stage = RESERVE_STAGE_HELD;
     approved->has_stages = false;
     approved->stages_count = 0;

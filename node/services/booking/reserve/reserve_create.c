@@ -80,8 +80,7 @@ static void limit_request (
 {
     uint64_t most_ms = basket->asks ? hold_request_most_ms (basket->heads, basket->count) : UINT64_MAX;
     if (request->has_hold_expires_ms)
-        most_ms = amount_min (
-            most_ms, hold_deadline (call, basket->items, basket->count, request->hold_expires_ms) - call->time_ms);
+        most_ms = amount_min (most_ms, hold_whole_deadline (call, request, request->hold_expires_ms) - call->time_ms);
     bool shortened = hold_shorten (call, request, most_ms);
     *cut = *cut || (shortened && ((const struct reserve_create_request *) call->request)->has_hold_ttl_ms);
 }
@@ -263,11 +262,11 @@ void reserve_create_apply (struct service_call *call)
     reservation.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     if (state == RESERVE_STATE_HELD)
         reservation.hold_expires_ms = call->time_ms + hold_ttl_ms (request, basket, &shares, &cut);
-    limit_request (call, basket, &reservation, &cut);
     reserve_bill_put (basket->bill, &reservation);
     if (!reserve_parts_add (call, &shares, &reservation) || !reserve_can_be_paid (call, &reservation) ||
         (state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &reservation)))
         return;
+    limit_request (call, basket, &reservation, &cut);
     if (request->has_expected_total_minor &&
         !reserve_price_is_expected (call, NULL, &reservation, true, &request->expected_total_minor, NULL))
         return;

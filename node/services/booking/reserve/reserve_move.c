@@ -228,7 +228,7 @@ static bool limit_hold (struct service_call *call, const struct reservation *old
     for (size_t i = 0; i < moved->parts_count; i++)
         if (!reserve_parts_within (old, moved->parts[i].items, moved->parts[i].items_count))
             reserve_parts_limit (&limits, &moved->parts[i], 1);
-    const uint64_t end_ms = hold_deadline (call, moved->items, moved->items_count, moved->hold_expires_ms);
+    const uint64_t end_ms = hold_whole_deadline (call, moved, moved->hold_expires_ms);
     return hold_shorten (call, moved,
         end_ms > call->time_ms && end_ms - call->time_ms < limits.most_ms ? end_ms - call->time_ms : limits.most_ms);
 }

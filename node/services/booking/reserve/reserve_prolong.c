@@ -27,7 +27,7 @@ static uint64_t earlier (uint64_t a, uint64_t b)
 
 static void hold_until (struct service_call *call, struct reservation *held, uint64_t until_ms)
 {
-    until_ms = hold_deadline (call, held->items, held->items_count, until_ms);
+    until_ms = hold_whole_deadline (call, held, until_ms);
     if (until_ms <= held->hold_expires_ms)
         return;
     hold_remove (call, held);

@@ -211,7 +211,7 @@ static void give_place (struct service_call *call, const struct reservation *wai
     held->turn_until_ms = 0;
     held->has_hold_expires_ms = true;
     held->has_retry_ms = false;
-    held->hold_expires_ms = hold_deadline (call, held->items, held->items_count, call->time_ms + limits->usual_ms);
+    held->hold_expires_ms = hold_whole_deadline (call, held, call->time_ms + limits->usual_ms);
     reserve_enter (call, held, RESERVE_STATE_HELD, &nobody);
     reserve_store (call, held);
     hold_add (call, held);
