@@ -52,6 +52,8 @@ static void progress (struct verify *verify, const char *what, uint64_t done, ui
 
 /* ---- the small files */
 
+#define FROM_CLUSTER "nothing: the node starts without it, and asks the other nodes"
+
 /* What it means that one is damaged. */
 static const struct known_file {
     const char *name;
@@ -68,6 +70,14 @@ static const struct known_file {
     {"address", STORE_VERIFY_NOTE, "nothing: the next start writes it again"},
     {"memory", STORE_VERIFY_NOTE, "nothing: it only keeps a warning across a restart"},
     {"ends", STORE_VERIFY_NOTE, "nothing: the next start takes longer"},
+    {"purged", STORE_VERIFY_NOTE, "nothing: the purge is repeated"},
+    {"revoked", STORE_VERIFY_MENDED, FROM_CLUSTER},
+    {"ended", STORE_VERIFY_MENDED, FROM_CLUSTER},
+    {"keyring", STORE_VERIFY_MENDED, FROM_CLUSTER},
+    {"secrets", STORE_VERIFY_MENDED, FROM_CLUSTER},
+    {"introduction", STORE_VERIFY_MENDED, FROM_CLUSTER},
+    {"upgrade", STORE_VERIFY_OPERATOR,
+        "remove this file, start, and repeat maitre cluster upgrade --hold if you want that"},
     {NULL, STORE_VERIFY_OPERATOR, LOST_DISK},
 };
 

@@ -133,6 +133,17 @@ flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do f
   healthy
 }
 
+@test "verify asks nobody to replace a node for a small file that it can start without" {
+  cluster_new 3
+  cluster stop 2
+  for name in revoked ended keyring secrets purged introduction; do echo rot >"$CLUSTER/data-2/files/$name"; done
+  run maitre node verify "$CLUSTER/data-2" --json
+  matches '*files/keyring*' "$output"
+  [[ $output != *'"operator"'* ]] || { printf 'a person is asked to do something: %s\n' "$output"; false; }
+  cluster start 2
+  healthy
+}
+
 # bats test_tags=long
 @test "two logs lost at once, then three damaged, then three lost: one that has the data leads; where none has it nobody serves" {
   cluster_files 3 4 --no-curve
