@@ -94,6 +94,11 @@ static void add_sale (struct service_call *call, const struct bill *bill, struct
         rate_of (sums, folio.postings[i].line.tax_rate)->sold += folio.postings[i].line.amount_minor;
     for (size_t i = 0; i < folio.count; i++)
         sums->debts -= folio.postings[i].debt != NULL ? folio.postings[i].line.amount_minor : 0;
+    const struct reservation *held = booking.order == NULL ? booking.reservation : NULL;
+    if (held != NULL && held->state == RESERVE_STATE_HELD) /* its folio is empty until it is confirmed or ends */
+        for (size_t i = 0; i < held->debts_count; i++)
+            if (id_equal (&held->debts[i].provider, &bill->provider))
+                sums->debts -= (int64_t) held->debts[i].amount_minor;
     if (sums->debts != 0)
         calls_fail ("a booking's debts differ from what was paid out for it", &bill->about);
 }

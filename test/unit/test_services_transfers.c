@@ -76,6 +76,25 @@ static void test_transfers__a_real_refund_outlasts_a_correction_and_a_reversal (
     assert_int_equal (posted (POSTING_KIND_TERMINAL, today, today + 1), 0);
 }
 
+static void test_transfers__the_debt_of_a_hold_is_due_when_the_hold_ends (void **state)
+{
+    (void) state;
+    for (uint64_t confirms = 0; confirms < 2; confirms++) {
+        const struct id held = world_take (w, &alice, RESERVE_MODE_HOLD, &twin, today + 10, 1), payment = world_id (w);
+        DO (PAY_CREATE, pay_create, .payment = payment, .about = held, .way = PAY_WAY_DESK);
+        struct reserve_item item = world_item (&twin, today + 10, 1, 1);
+        item.has_agreed_price_minor = true; /* money for a hold is taken only if that costs nothing */
+        assert_int_equal (world_move (w, &desk, &held, &item, 1), STATUS_OK);
+        (void) capture (payment);
+        assert_int_equal (hand_back (payment), 11000);
+        DO (PAY_REVERSE, pay_cancel, .payment = payment, SET (with_refunds, false));
+        assert_int_equal (
+            world_resolve (w, confirms ? METHOD_NUMBER_RESERVE_CONFIRM : METHOD_NUMBER_RESERVE_RELEASE, &desk, &held),
+            STATUS_OK);
+        expect_bill (held, 11000, 0, 0);
+    }
+}
+
 static void test_transfers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid (void **state)
 {
     (void) state;
@@ -393,6 +412,7 @@ int main (void)
         TEST (test_transfers__a_dinner_on_the_rooms_bill_is_sold_once),
         TEST (test_transfers__a_dispute_reaches_money_that_has_moved),
         TEST (test_transfers__a_real_refund_outlasts_a_correction_and_a_reversal),
+        TEST (test_transfers__the_debt_of_a_hold_is_due_when_the_hold_ends),
         TEST (test_transfers__a_bad_debt_keeps_its_revenue_and_can_still_be_paid),
         TEST (test_transfers__a_reissued_invoice_shows_no_bad_debt_as_paid),
         TEST (test_transfers__an_undo_restores_the_goodwill_of_a_refund_that_stands),
