@@ -172,6 +172,17 @@ task ("W4: a couple with an account requests a replacement from its own page", a
   assert.equal ((await storedBooking (page)).replaces, id);
 });
 
+task ("W4: a couple that cancels also gives up its request to a replacement", async () => {
+  const { band, user, reserve, spare } = await wedding (true, {}), day = spareDay++, other = await spare ("band", day, APPROVAL);
+  const page = await reserve ("book", day), id = bookingId (page);
+  await withdraw (band);
+  const asked = await book ([stay (other.offer, day)], user.token, { mode: "request", replaces: id, contact });
+  await see (page, "You have asked for a change.");
+  await press (page, "Cancel booking");
+  await press (page, "Cancel free of charge");
+  await until (async () => (await api ("GET", `/v1/reservations/${asked.id}`)).state !== "held", "the request is released");
+});
+
 task ("W4: a band that withdraws takes its day off sale", async () => {
   const { band, reserve } = await wedding (true, {}), page = await reserve ("book"), desk = await deskOf (band);
   await press (desk, "Cancel booking");
