@@ -137,4 +137,6 @@ task ("the page that the mail links to lists an event whose times overlap a book
   const page = await visit (`/staff/${id}/calendars`, { user: owner });
   await page.getByText ("its times overlap another booking").waitFor ();
   assert.equal (await button (page, /^Dismiss Hallfinder/).count (), 0);
+  await page.goto (`/staff/${id}/settings/calendars`);
+  await page.getByText ("its times overlap another booking").waitFor ();
 });

@@ -1,6 +1,6 @@
 // The owner's page for the calendars of booking portals.
 import { useState } from "preact/hooks";
-import { readAll } from "@/api/client";
+import { read, readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
@@ -82,13 +82,17 @@ export default function CalendarSettings() {
   const { id: provider, kind } = useProvider();
   const calendars = useCalendars();
   const offers = useQuery(() => readAll("/v1/offers", { provider }, page => page.offers), [provider]);
-  const conflicts = calendars.data?.reduce((sum, calendar) => sum + calendar.conflicts, 0) ?? 0;
+  const counted = calendars.data?.reduce((sum, calendar) => sum + calendar.conflicts, 0) ?? 0;
+  const listed = useQuery(
+    () => read("/v1/providers/{provider}/calendar-conflicts", { provider, overlaps: true, page_size: 1 }),
+    [provider, counted],
+  );
   return (
     <SettingsPage title={t("Calendars")}>
-      {conflicts > 0 && (
+      {(counted > 0 || Boolean(listed.data?.conflicts.length)) && (
         <section class="stack">
           <h2>{t("Conflicts")}</h2>
-          <ConflictList key={conflicts} />
+          <ConflictList key={counted} />
         </section>
       )}
       <Loaded query={calendars}>
