@@ -17,7 +17,8 @@ AUTH = {"Authorization": "Bearer " + os.environ["MAITRE_TOKEN"]}
 def is_definite(response):
     if response.status_code in (401, 429) or response.status_code >= 500:
         return False  # these say nothing about an earlier attempt
-    return response.ok or response.json().get("reason") != "STILL_RUNNING"
+    undecided = ("STILL_RUNNING", "IN_DOUBT", "REQUEST_TOO_OLD", "REQUEST_FROM_FUTURE")
+    return response.ok or response.json().get("reason") not in undecided
 
 
 def post(path, body):
