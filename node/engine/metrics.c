@@ -61,7 +61,7 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
     metric (page, "disk_full", "gauge", "1 while writes are refused for lack of disk space.", core->disk_full);
     metric (
         page, "disk_slow", "gauge", "1 from a sync of over 500 ms until syncs take 100 ms or less.", core->disk_slow);
-    metric (page, "memory_full", "gauge", "1 while writes wait for the write-back.", core->memory_full);
+    metric (page, "memory_full", "gauge", "1 while writes are refused until the write-back.", core->memory_full);
     metric (page, "suspect_replicas", "gauge", "Replicas that may not vote yet.", core->suspects);
     metric (page, "quarantined_replicas", "gauge", "Replicas taken out because their state is damaged.",
         upkeep->quarantined);
@@ -70,7 +70,7 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
         c->comparisons);
     metric (page, "differing_replicas", "gauge", "Replicas that differ from others and are not refilled yet.",
         compare_differing_count (core));
-    metric (page, "refills_total", "counter", "Replicas emptied because they differed from the majority.", c->refills);
+    metric (page, "refills_total", "counter", "Replicas emptied because their rows were wrong.", c->refills);
     metric (
         page, "service_failures_total", "counter", "Failed checks in services. Each is a bug.", c->service_failures);
     metric (

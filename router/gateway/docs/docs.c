@@ -66,7 +66,7 @@ static const char introduction[] =
     "<p>A range has <code>from</code> and <code>to</code>; <code>to</code> is exclusive, so for nights it is the day "
     "of departure. Amounts are in minor units, such as pence. Fields with a question mark are optional. The "
     "<code>detail</code> of an error says what to do next.</p>"
-    "<p>A list is also available as CSV: append <code>.csv</code> to its path.</p>";
+    "<p>Most lists are also available as CSV: append <code>.csv</code> to the path.</p>";
 
 void page_text (FILE *out, const char *in)
 {

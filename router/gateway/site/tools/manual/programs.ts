@@ -6,7 +6,7 @@ import { code, matches, table, type Reference } from "./markdown.ts";
 const programs = [
   ...["gateway", "worker", "sandbox", "wedding"].map(name => `maitre-${name}`),
   "maitred",
-  ...["--new", "create-cluster", "join", "service-key", "snapshot", "verify"].map(word => `maitred ${word}`),
+  ...["--new", "create-cluster", "join", "service-key", "snapshot", "verify", "retire"].map(word => `maitred ${word}`),
 ];
 
 const read = (path: string) => readFileSync(path, "utf8");
