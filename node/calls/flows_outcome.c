@@ -7,6 +7,7 @@ static void own_shard_answered (struct flow *flow)
     struct outcome_reply outcome;
     if (!flow_read (flow, &outcome_reply_type, &outcome))
         return;
+    flow->written = false; /* a fence leaves no doubt that the client would have to resolve */
     if (outcome.state == OUTCOME_STATE_FENCED)
         flow_pass_to_system (flow, flow_finish);
     else

@@ -133,6 +133,13 @@ static void *ask_outcomes (void *unused)
         sim_client_call (&client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &note, 0, &late) != NULL ||
         strcmp (client.answer.reason, "FENCED") != 0)
         sim_fail ("call.Outcome does not fence a write to the system shard");
+    /* Only the system shard knows this question's id, and refuses it. */
+    const struct id used = id_make (os_true_wall_ms (), 0, 3);
+    (void) sim_client_call (&client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &note, 0, &used);
+    (void) sim_client_call (
+        &client, METHOD_NUMBER_CALL_OUTCOME, &(struct outcome_request){.request_id = late}, 0, &used);
+    if (strcmp (client.answer.reason, "KEY_REUSED") != 0 || client.answer.maybe_applied)
+        sim_fail ("the system shard's refusal arrives as %s, or as not definite", client.answer.reason);
     return unused;
 }
 
