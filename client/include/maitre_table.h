@@ -16,7 +16,7 @@ struct maitre_table_wish {
     size_t size;               /* sizeof (struct maitre_table_wish) */
     struct maitre_id provider; /* the restaurant */
     uint32_t people;           /* the number of guests */
-    uint32_t minutes;          /* the length of the stay; 0: 90 */
+    uint32_t minutes;          /* the length of the stay; 0: the provider's turn time, or 90 */
     uint64_t at_ms;            /* the time of arrival, in ms since the Unix epoch */
     struct maitre_id customer; /* zero: the caller */
     struct maitre_bytes note;  /* for the restaurant; empty: none */
