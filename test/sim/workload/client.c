@@ -100,7 +100,9 @@ struct maitre_call_options sim_client_options (const struct principal *principal
 
 struct id sim_client_new_id (uint32_t shard)
 {
-    return id_make (history_time_ms (shard), shard - 1, sim_random_next (&simulation.random));
+    /* Not the hash 0, with which call.Outcome would also ask the system shard, whose log time may be far from this one's. */
+    return id_make (
+        history_time_ms (shard), shard == 1 ? fleet.shards_count - 1 : shard - 1, sim_random_next (&simulation.random));
 }
 
 void *sim_client_decode (const struct method *method, struct bytes body)
