@@ -32,13 +32,19 @@ bool damage_allowed (struct fleet_node *node)
     return true;
 }
 
+void damage_spare_others (void)
+{
+    FOR_EACH_NODE (node)
+        fleet_disk (node)->sync_fails = false;
+    fleet.fragile = true;
+}
+
 bool damage_become_fragile (struct fleet_node *victim)
 {
     if (health_obstacle (LAG_ENTRIES) != NULL || !damage_allowed (victim))
         return false;
-    FOR_EACH_NODE (node)
-        fleet_disk (node)->sync_fails = false;
-    return fleet.fragile = true;
+    damage_spare_others ();
+    return true;
 }
 
 /* ---- files */

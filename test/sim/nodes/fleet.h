@@ -137,6 +137,8 @@ void failpoints_stall (uint32_t shard, const struct fleet_node *node, uint64_t d
 bool damage_allowed (struct fleet_node *node);
 /* The same in a healthy cluster, before the victim loses its votes. All other nodes keep theirs from then on. */
 bool damage_become_fragile (struct fleet_node *victim);
+/* The victim has lost its votes, so no later fault takes those of another node. */
+void damage_spare_others (void);
 /* False: it is not possible now. */
 bool damage_inject (struct fleet_node *node, uint64_t family);
 void damage_state_files (struct fleet_node *node); /* a block in each, as on a failing disk */

@@ -83,8 +83,10 @@ static void exited (struct os_process *process, int status)
         is_expected = true;
     if (status == NODE_EXIT_FOLDER && strstr (node->last_error, "the same identity") != NULL && move_to_copy (node))
         is_expected = true;
-    if (status == NODE_EXIT_DAMAGE && is_victim && fleet.log_damaged)
+    if (status == NODE_EXIT_DAMAGE && is_victim && fleet.log_damaged) {
         is_expected = node->is_lost = true;
+        damage_spare_others ();
+    }
     if (!is_expected)
         sim_fail ("%s exits with status %d: %s", process->name, status, node->last_error);
     forget_process (node);
