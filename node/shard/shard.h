@@ -411,6 +411,8 @@ struct shard_progress shard_progress_of (const struct shard *self, uint64_t repl
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);
 /* Whether none is behind, apart from this replica. One that is stalled or corrupt only has to store the entries. */
 bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uint64_t replica);
+/* Whether a corrupt voter is running, and the others keep up. It may itself be behind, because its backlog is limited. */
+bool shard_can_spare_corrupt_voter (const struct shard *self, uint64_t entries);
 /* Sets by_node[N] for the node N of each of those voters. The array has node_max + 1 elements. */
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max);
 

@@ -95,6 +95,19 @@ bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uin
     return true;
 }
 
+bool shard_can_spare_corrupt_voter (const struct shard *self, uint64_t entries)
+{
+    const struct raft_configuration *members = raft_configuration (self->raft);
+    for (uint32_t i = 0; i < members->count; i++) {
+        const uint64_t replica = members->members[i].replica;
+        struct raft_peer_status peer;
+        if (replica != self->replica && raft_peer_status (self->raft, replica, &peer) && peer.fitness == RAFT_CORRUPT &&
+            !peer.link_down && shard_other_voters_keep_up (self, entries, replica))
+            return true;
+    }
+    return false;
+}
+
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max)
 {
     const struct raft_configuration *members = raft_configuration (self->raft);

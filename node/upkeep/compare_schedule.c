@@ -34,7 +34,7 @@ static void start_repair (struct upkeep *upkeep, struct replica *replica)
     struct shard_status status;
     shard_status_get (replica->core, &status);
     if (!status.has_corrupt_voter || status.trust != SHARD_VERIFIED ||
-        !shard_other_voters_keep_up (replica->core, HEALTH_WATCH_LAG_ENTRIES, replica->id)) {
+        !shard_can_spare_corrupt_voter (replica->core, HEALTH_WATCH_LAG_ENTRIES)) {
         compared->repair_ms = 0;
     } else if (compared->repair_ms == 0) {
         compared->repair_pause_ms = REPAIR_AFTER_MS;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/upkeep/health_watch.h"
 #include "schemas/generated/methods.h"
 #include "test/sim/workload/client.h"
 
@@ -32,6 +33,15 @@ static void found (uint32_t nodes, uint32_t replication)
     fleet.replication = replication;
     fleet_found ();
     await_health ();
+}
+
+static uint64_t outcome_of (struct sim_client *client, struct id request_id)
+{
+    const struct outcome_reply *reply = sim_client_call (
+        client, METHOD_NUMBER_CALL_OUTCOME, &(struct outcome_request){.request_id = request_id}, 0, NULL);
+    if (reply == NULL)
+        sim_fail ("call.Outcome fails: %s", client->answer.message);
+    return reply->state;
 }
 
 /* ---- a disk becomes slow during a purge */
@@ -109,16 +119,63 @@ static void suspect_leaves (void)
         sim_fail ("no replica has left while it was suspect");
 }
 
-/* ---- the outcome of a write to the system shard */
+/* ---- a corrupt and stalled replica has fallen behind, because its backlog is full */
 
-static uint64_t outcome_of (struct sim_client *client, struct id request_id)
+static void *write_many (void *count)
 {
-    const struct outcome_reply *reply = sim_client_call (
-        client, METHOD_NUMBER_CALL_OUTCOME, &(struct outcome_request){.request_id = request_id}, 0, NULL);
-    if (reply == NULL)
-        sim_fail ("call.Outcome fails: %s", client->answer.message);
-    return reply->state;
+    struct sim_client client;
+    sim_client_open (&client);
+    for (int i = 0; i < *(int *) count; i++)
+        (void) outcome_of (&client, sim_client_new_id (1));
+    return NULL;
 }
+
+struct row_copy {
+    uint8_t key[64], value[256];
+    size_t key_len, value_len;
+};
+
+static bool copy_first_row (void *argument, struct bytes key, struct bytes value)
+{
+    struct row_copy *copy = argument;
+    memcpy (copy->key, key.data, copy->key_len = sim_min (key.len, sizeof copy->key));
+    memcpy (copy->value, value.data, copy->value_len = sim_min (value.len, sizeof copy->value));
+    return false;
+}
+
+/* The first row is the shard's bookkeeping, which every write patches. */
+static void corrupt_rows (struct fleet_node *node)
+{
+    struct core *core = &node->engine->core;
+    struct state *state = &core->replicas[1]->state;
+    struct row_copy row = {.value_len = 1};
+    state_scan (state, BYTES_LITERAL (""), BYTES_LITERAL ("\xff"), false, copy_first_row, &row);
+    row.value[row.value_len - 1] ^= 1;
+    state_put (state, bytes_of (row.key, row.key_len), bytes_of (row.value, row.value_len));
+    replica_step (core, core->replicas[1], &(struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
+}
+
+static bool has_refilled (const struct fleet_node *node)
+{
+    return node->engine != NULL && node->engine->core.counters.refills > 0;
+}
+
+static void corrupt_behind (void)
+{
+    fleet.limits.flush_bytes = 16384; /* the backlog's limit follows it */
+    found (3, 3);
+    struct fleet_node *node = &fleet.nodes[history_leader (1)->node->number % 3 + 1];
+    fleet.victim = node->number;
+    os_call (fleet.clients, write_many, &(int){1});
+    os_run_for (SIM_SECOND);
+    node->visit = corrupt_rows; /* the next entry stalls it, and then it takes no snapshot */
+    os_run_for (200 * SIM_MS);
+    os_call (fleet.clients, write_many, &(int){4 * HEALTH_WATCH_LAG_ENTRIES});
+    await (has_refilled, node, "a refill");
+    await_health ();
+}
+
+/* ---- the outcome of a write to the system shard */
 
 static void *ask_outcomes (void *unused)
 {
@@ -154,15 +211,18 @@ int main (int argc, char **argv)
     static const struct {
         const char *name;
         void (*run) (void);
-    } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"system_outcome", system_outcome}};
+    } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
+        {"system_outcome", system_outcome}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;
-        sim_begin (
-            &(struct sim_options){.seed = 1, .services = true, .trace = argc > 2 && strcmp (argv[2], "--trace") == 0});
+        sim_begin (&(struct sim_options){.seed = 1,
+            .families = SIM_WRONG_ROW,
+            .services = true,
+            .trace = argc > 2 && strcmp (argv[2], "--trace") == 0});
         cases[i].run ();
         sim_exit (0);
     }
-    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|system_outcome [--trace]\n", stderr);
+    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|corrupt_behind|system_outcome [--trace]\n", stderr);
     return 2;
 }
