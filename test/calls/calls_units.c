@@ -256,6 +256,15 @@ static bool is_resource (struct calls_shard *shard, const struct uses *uses, str
     return false;
 }
 
+static bool share_a_resource (const struct offer *one, const struct offer *other)
+{
+    for (size_t i = 0; i < one->use.resources_count; i++)
+        for (size_t k = 0; k < other->use.resources_count; k++)
+            if (bytes_equal (one->use.resources[i], other->use.resources[k]))
+                return true;
+    return false;
+}
+
 /* Whether a portal shows one of the nights as taken, in this unit or in any, at any rate or for a suite.
   * A guest whose room is taken needs another. Claims are not among the uses either. */
 static bool is_claimed (struct calls_shard *shard, const struct offer *offer, const struct use *use)
@@ -266,7 +275,13 @@ static bool is_claimed (struct calls_shard *shard, const struct offer *offer, co
         struct id listed;
         (void) key_read_id (rows->keys[row - rows->values], 1 + ID_SIZE, &listed);
         const struct offer *rate = calls_load (shard->world, TABLE_OFFER, &listed);
-
+        const uint64_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+        const struct use seconds = {.begin = use->begin * bucket_s, .end = use->end * bucket_s};
+        /* No unit is of use while a portal has something else that the offer needs. */
+        for (size_t at = UNIT_BYTES;
+             at < row->len && !id_equal (&listed, &use->offer) && share_a_resource (offer, rate); at += CLAIM_BYTES)
+            if (is_near (rate, bytes_get_u32 (row->data + at + 1), bytes_get_u32 (row->data + at + 5), &seconds))
+                return true;
         if (!id_equal (&listed, &use->offer) && !id_equal (&rate->quota, &use->offer) &&
             !(rate->has_use && rate->kind == OFFER_KIND_ROOM))
             continue;
