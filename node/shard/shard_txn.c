@@ -284,7 +284,8 @@ static void decide (struct shard *self, struct waiting_call *waiting)
     }
     arena_reset (self->scratch);
     struct shard_call call = waiting->call;
-    call.prepared = output_copy (&self->output, txn_votes (answers, txn->votes_count, txn->version, self->scratch));
+    call.prepared =
+        output_copy (&self->output, txn_votes (answers, txn->votes_count, txn->version, self->rules, self->scratch));
     for (size_t i = 0; PLANTED (TXN_TOLD_EARLY) && i < txn->votes_count; i++)
         tell_early (self, txn, &txn->votes[i]);
     uint64_t mark = meter.used;

@@ -8,7 +8,7 @@ add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_dr
   calls_check_terms.c calls_business.c
   calls_check_invoices.c calls_check_receipts.c calls_check_reports.c
   calls_check_money.c calls_check_offers.c calls_check_rights.c calls_check_search.c calls_coverage.c calls_report.c
-  calls_check_entries.c calls_check_quotes.c calls_check_slices.c)
+  calls_check_entries.c calls_check_holds.c calls_check_quotes.c calls_check_slices.c)
 target_link_libraries(all_calls PUBLIC shard services tree placement ring generated runtime)
 if(NOT MAITRED_TESTS)
   return()

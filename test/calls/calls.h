@@ -38,7 +38,8 @@
  *  16. No real thing is in two places at once, whatever becomes of the set-up, and nobody waits for a free one (things.h).
  *  17. A joint booking goes the same way on one shard and on two (joint.h).
  *  18. An erasure leaves none of a person's texts, and the export has all that it removes (privacy.h).
- *  19. A credential works exactly while its account says so (credentials.h). */
+ *  19. A credential works exactly while its account says so (credentials.h).
+ *  20. A hold ends with the first of its hours or slots, in whichever shard that is (calls_check_holds.c). */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
 
@@ -271,6 +272,7 @@ void calls_check_terms (struct calls_shard *shard, const struct calls_change *ch
 /* After a booking or a move that was quoted: compares each of the quote's periods with the fee for cancelling then. */
 void calls_check_periods (struct calls_world *world, const struct calls_call *done, const struct id *id,
     const struct reserve_quote_reply *quoted);
+void calls_check_holds (struct calls_world *world, const struct calls_change *change);
 void calls_check_prices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 /* After a call that had a quote: the caller reads the lines that were quoted. */
 void calls_check_quoted_lines (struct calls_world *world, const struct calls_call *call, const struct id *id,

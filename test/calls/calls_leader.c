@@ -91,7 +91,8 @@ static void coordinate (struct calls_shard *shard, struct calls_call *call, stru
     if (!world->reliable && calls_chance (world, 3))
         return;
     if (decides)
-        propose (shard, call, body, txn_votes (votes, count, version, &world->step_arena));
+        propose (
+            shard, call, body, txn_votes (votes, count, version, services_rules (&shard->state), &world->step_arena));
     struct services_reply reply = call->reply;
     if (reply.status == STATUS_OK && !reply.replayed && !reply.waits)
         return;

@@ -289,6 +289,7 @@ static void check_changes (struct calls_shard *shard, const struct calls_call *c
         calls_check_terms (shard, change);
         calls_check_contacts (shard, change);
         calls_check_prices (shard, call, change);
+        calls_check_holds (shard->world, change);
         calls_check_rights (shard, change);
         calls_check_units (shard, change);
         calls_check_presentation (shard, change);

@@ -97,7 +97,7 @@ static inline struct bytes vote_on (uint64_t version)
         .reason = bytes_text (o->reply.reason != NULL ? o->reply.reason : ""),
         .message = bytes_text (o->reply.message != NULL ? o->reply.message : ""),
         .body = o->reply.body};
-    return txn_votes (&answer, 1, version, &arena);
+    return txn_votes (&answer, 1, version, services_rules (&w->state), &arena);
 }
 
 static inline struct bytes vote (void)

@@ -150,8 +150,8 @@ static void test_services_apart__nobody_waits_for_what_is_not_for_sale (void **s
         {.status = STATUS_FAILED_PRECONDITION, .reason = BYTES_LITERAL ("SOLD_OUT"), .message = BYTES_LITERAL ("no")},
         {.status = STATUS_NOT_FOUND, .reason = BYTES_LITERAL ("NO_OFFER"), .message = BYTES_LITERAL ("no")}};
     struct txn_votes votes;
-    assert_int_equal (
-        codec_decode (&txn_votes_type, txn_votes (answers, 2, 0, &arena), CODEC_STRICT, &arena, &votes, NULL),
+    assert_int_equal (codec_decode (&txn_votes_type, txn_votes (answers, 2, 0, RULES_NEWEST, &arena), CODEC_STRICT,
+                          &arena, &votes, NULL),
         STATUS_OK);
     assert_true (bytes_equal (votes.refused.reason, BYTES_LITERAL ("NO_OFFER")));
 }

@@ -143,7 +143,7 @@ static enum status perform (uint32_t number, const struct principal *who, const 
     (void) quote (number, who, request, &quoted);
     if (needed_votes) {
         struct services_votes votes = ask_other (method_by_number (number), who, request, &answer);
-        prepared = txn_votes (votes.answers, votes.count, votes.version, &arena);
+        prepared = txn_votes (votes.answers, votes.count, votes.version, RULES_NEWEST, &arena);
     }
     struct id id = world_id (w);
     enum status status = world_call_as (w, number, who, &id, request, prepared);

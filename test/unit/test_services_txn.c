@@ -259,7 +259,7 @@ static enum status confirm_some (const struct id *id, struct reserve_item *items
         .reservation = *id, .has_items = true, .items = items, .items_count = count};
     struct id request_id = world_id (w);
     uint64_t version = world_reservation (w, id).version;
-    struct bytes votes = txn_votes (NULL, 0, version, &arena);
+    struct bytes votes = txn_votes (NULL, 0, version, RULES_NEWEST, &arena);
     if (asks) {
         struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_CONFIRM, &request, &request_id, 3, &version);
         assert_int_equal (deliver (o, &ask), STATUS_OK);

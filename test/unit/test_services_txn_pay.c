@@ -186,7 +186,7 @@ static void move_to (const struct id *whole, size_t items_count, uint64_t attemp
         assert_int_equal (deliver (o, &ask), STATUS_OK);
     }
     assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &id, &move,
-                          items_count == 2 ? vote_on (version) : txn_votes (NULL, 0, version, &arena)),
+                          items_count == 2 ? vote_on (version) : txn_votes (NULL, 0, version, RULES_NEWEST, &arena)),
         STATUS_OK);
 }
 
@@ -261,7 +261,7 @@ static void drop_music (const struct id *id)
     struct reserve_item item = {.offer = hall, .first = 1};
     struct reserve_move_request move = {.reservation = *id, .items = &item, .items_count = 1};
     struct id request_id = world_id (w);
-    struct bytes votes = txn_votes (NULL, 0, world_reservation (w, id).version, &arena);
+    struct bytes votes = txn_votes (NULL, 0, world_reservation (w, id).version, RULES_NEWEST, &arena);
     assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request_id, &move, votes), STATUS_OK);
     tell (w, o);
     tell (o, w);
@@ -435,6 +435,31 @@ static void test_services_txn__no_hold_outlasts_an_item_of_a_part (void **state)
     assert_int_equal (world_reservation (w, &request.reservation).hold_expires_ms, end_ms);
 }
 
+static void test_services_txn__no_hold_is_prolonged_past_an_item_of_a_part (void **state)
+{
+    (void) state;
+    struct put_offer_request hourly = sell_by ((struct policy){0});
+    const uint64_t hour = w->now_ms / 3600000 + 1, end_ms = (hour + 1) * 3600000;
+    hourly.offer = id_make (o->now_ms, id_hash (&music), ++o->serial);
+    hourly.has_bucket_kind = true;
+    hourly.bucket_kind = BUCKET_KIND_HOUR;
+    hourly.first_bucket = hourly.last_bucket = hour;
+    music = world_put_offer (o, &hourly);
+    w->now_ms = o->now_ms = end_ms - 3600000 - 60000;
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_HOLD);
+    struct reserve_prolong_request longer = {
+        .reservation = request.reservation, .has_hold_ttl_ms = true, .hold_ttl_ms = 3600000};
+    const struct id id = world_id (w);
+    items[1].first = hour;
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, vote ()), STATUS_OK);
+    w->now_ms += 5 * 60000;
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_PROLONG, &alice, &longer), STATUS_OK);
+    assert_int_equal (world_reservation (w, &request.reservation).hold_expires_ms, end_ms);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -446,6 +471,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_txn__late_news_does_not_undo_a_reinstatement, setup, teardown),
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
         cmocka_unit_test_setup_teardown (test_services_txn__no_hold_outlasts_an_item_of_a_part, setup, teardown),
+        TEST (no_hold_is_prolonged_past_an_item_of_a_part),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),

@@ -27,7 +27,8 @@ static bool gather_votes (struct service_call *call, struct service_call *trial,
     struct services_prepare needs = {.kind = SERVICES_PREPARE_NONE};
     struct bytes logged_body = call->body;
     if (call->votes != NULL) {
-        trial->prepared = txn_votes (call->votes->answers, call->votes->count, call->votes->version, call->arena);
+        trial->prepared =
+            txn_votes (call->votes->answers, call->votes->count, call->votes->version, call->rules, call->arena);
         return true;
     }
     if (prepare != NULL)

@@ -298,7 +298,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
     reserve_price_describe (call, part, described);
     described->usual_ms = limits.usual_ms;
     described->most_ms = limits.most_ms;
-    if (part->state == RESERVE_STATE_HELD && call->rules >= RULES_6) {
+    if (part->state == RESERVE_STATE_HELD && call->rules >= RULES_6 && !call->is_trial) {
         const uint64_t until_ms = hold_deadline (call, part->items, part->items_count, UINT64_MAX);
         described->has_hold_until_ms = until_ms != UINT64_MAX;
         described->hold_until_ms = described->has_hold_until_ms ? until_ms : 0;

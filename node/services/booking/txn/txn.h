@@ -76,8 +76,10 @@ void txn_billed_parts (struct service_call *call, const struct reservation *whol
 size_t txn_asks (const struct services_config *config, struct state *state, const struct txn_call *from,
     uint64_t attempt, uint64_t *version, struct arena *arena, struct txn_ask asks[TXN_PARTS_MAX]);
 
-/* All votes in one, for log-entry.prepared: the parts, or the first refusal. Precondition: each answer is a part or a refusal that stands. */
-struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t version, struct arena *arena);
+/* All votes in one, for log-entry.prepared: the parts, or the first refusal. Precondition: each answer is a part or a refusal that stands.
+ * `rules` is the decider's cluster version. A voter's may be newer, and what the decider cannot store is left out. */
+struct bytes txn_votes (
+    const struct txn_answer *answers, size_t count, uint64_t version, uint64_t rules, struct arena *arena);
 
 /* News for a shard. */
 struct txn_ask txn_pass_on (uint32_t shard, struct txn_news *news, size_t count, struct arena *arena);

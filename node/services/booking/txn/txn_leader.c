@@ -319,7 +319,8 @@ static const struct txn_answer *refusal_of (const struct txn_answer *answers, si
     return found;
 }
 
-struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t version, struct arena *arena)
+struct bytes txn_votes (
+    const struct txn_answer *answers, size_t count, uint64_t version, uint64_t rules, struct arena *arena)
 {
     struct txn_votes votes = {
         .has_version = version > 0, .version = version, .parts = txn_room (arena, count * sizeof *votes.parts)};
@@ -333,6 +334,7 @@ struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t
         struct txn_prepare_reply reply;
         enum status status = codec_decode (&txn_prepare_reply_type, answers[i].body, CODEC_STRICT, arena, &reply, NULL);
         maitre_assert (status == STATUS_OK);
+        reply.part.has_hold_until_ms = reply.part.has_hold_until_ms && rules >= RULES_6;
         votes.parts[votes.parts_count++] = reply.part;
     }
     return txn_encode (arena, &txn_votes_type, &votes);

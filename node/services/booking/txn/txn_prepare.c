@@ -156,21 +156,8 @@ static bool has_room (struct service_call *call, const struct txn_prepared *prep
     return !call->damaged;
 }
 
-/* The whole's shard may have an older version, which cannot read that field. So a vote says it by the hold times. */
-static void limit_by_hold_times (const struct service_call *call, struct reservation_part *part)
-{
-    if (!part->has_hold_until_ms)
-        return;
-    const uint64_t left_ms = part->hold_until_ms - call->time_ms;
-    part->most_ms = left_ms < part->most_ms ? left_ms : part->most_ms;
-    part->usual_ms = left_ms < part->usual_ms ? left_ms : part->usual_ms;
-    part->has_hold_until_ms = false;
-    part->hold_until_ms = 0;
-}
-
 static void vote (struct service_call *call, const struct txn_prepared *prepared, struct txn_prepare_reply *reply)
 {
-    limit_by_hold_times (call, &reply->part);
     struct key key = key_entity (TABLE_PREPARED, &prepared->part.reservation);
     service_store (call, &key, &txn_prepared_type, prepared);
     const struct reservation taken = txn_taken (prepared);
