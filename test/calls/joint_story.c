@@ -76,10 +76,11 @@ static void ask (struct wedding *wedding, struct choice choice)
     bool replaces = booking != NULL && booking->stage == RESERVE_STAGE_CONFIRMED;
     struct reserve_item items[] = {
         item_of (wedding, JOINT_HALL, choice.day), item_of (wedding, JOINT_BAND, choice.day)};
-    struct reserve_create_request create = {.reservation = calls_new_id (wedding->world, id_hash (&items->offer)),
+    const size_t first = replaces && choice.way % 5 == 0 ? choice.side : JOINT_HALL;
+    struct reserve_create_request create = {.reservation = calls_new_id (wedding->world, id_hash (&items[first].offer)),
         .mode = replaces ? RESERVE_MODE_REQUEST : modes[choice.way % CALLS_COUNT (modes)],
-        .items = items,
-        .items_count = replaces || choice.way % 5 != 0 ? JOINT_SIDES : 1, /* the band may join later */
+        .items = items + first,
+        .items_count = choice.way % 5 != 0 ? JOINT_SIDES : 1, /* the band may join later, and one side be asked alone */
         .has_replaces = replaces,
         .replaces = wedding->booking,
         .has_contact = true,

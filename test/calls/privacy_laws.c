@@ -252,6 +252,8 @@ static bool erase_booking (struct calls_world *world, struct id booking)
     bool is_erased = reply != NULL;
     for (size_t i = 0; reply != NULL && i < reply->parts_count; i++)
         is_erased = erase_booking (world, reply->parts[i]) && is_erased;
+    for (size_t i = 0; reply != NULL && i < reply->requests_count; i++)
+        (void) erase_booking (world, reply->requests[i]); /* an open one counts as a booking of its own */
     return is_erased;
 }
 

@@ -15,7 +15,7 @@
 #include "node/services/ordering/order/order.h"
 #include "schemas/generated/privacy.h"
 
-#define REQUESTS_ERASED_MAX 32
+#define REQUESTS_ERASED_MAX PRIVACY_ERASE_REPLY_REQUESTS_COUNT_MAX
 
 _Static_assert(PRIVACY_EXPORT_REPLY_RELATED_COUNT_MAX == PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX + REQUESTS_ERASED_MAX,
     "an export names all that is erased with the booking");
@@ -133,6 +133,25 @@ static size_t list_parts (
     return add_ids (call, key_entity (TABLE_PAID_PART, id), parts, count, PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX);
 }
 
+static struct key requests_prefix (const struct reservation *booked)
+{
+    return key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
+}
+
+/* The customer's requests to change the booking: those in other shards, and optionally those here. Returns their number. */
+static size_t list_requests (
+    struct service_call *call, const struct reservation *booked, bool with_local, struct id *ids, size_t count_max)
+{
+    const size_t all = add_ids (call, requests_prefix (booked), ids, 0, count_max);
+    size_t count = 0;
+    for (size_t i = 0; i < all; i++) {
+        const struct key own = key_pair (TABLE_CUSTOMER_RESERVATION, &booked->customer, &ids[i]);
+        if (!service_is_local (call, &ids[i]) || (with_local && service_exists (call, &own)))
+            ids[count++] = ids[i];
+    }
+    return count;
+}
+
 void person_export_booking_read (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
@@ -143,15 +162,9 @@ void person_export_booking_read (struct service_call *call)
     struct id related[PRIVACY_EXPORT_REPLY_RELATED_COUNT_MAX];
     contact_index_export (call, data, request->from_message);
     if (call->rules >= RULES_6 && (booking->is_customer || service_is_operator (call))) {
-        size_t parts = list_parts (call, &request->about, &data->reservation, related);
-        size_t all = add_ids (
-            call, key_entity (TABLE_CHANGE_REQUEST, &request->about), related, parts, parts + REQUESTS_ERASED_MAX);
-        data->related_count = parts;
-        for (size_t i = parts; i < all; i++) {
-            const struct key own = key_pair (TABLE_CUSTOMER_RESERVATION, &data->reservation.customer, &related[i]);
-            if (service_exists (call, &own))
-                related[data->related_count++] = related[i];
-        }
+        data->related_count = list_parts (call, &request->about, &data->reservation, related);
+        data->related_count +=
+            list_requests (call, &data->reservation, true, related + data->related_count, REQUESTS_ERASED_MAX);
         data->related = related;
         data->has_related = data->related_count > 0;
     }
@@ -207,8 +220,7 @@ static void forget (struct service_call *call, const struct booking *booking, bo
 static void forget_requests (struct service_call *call, const struct booking *booking, bool is_owner)
 {
     const struct reservation *booked = &booking->data.reservation;
-    const struct key prefix =
-        key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
+    const struct key prefix = requests_prefix (booked);
     struct key at = {.len = 0};
     for (size_t seen = 0, mark = call->arena->used; seen < REQUESTS_ERASED_MAX && rows_next (call->state, prefix, &at);
          seen++, call->arena->used = mark) {
@@ -224,8 +236,8 @@ void person_erase_booking_apply (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
     struct key key = key_entity (TABLE_ORDER, &request->about);
-    struct id parts[PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX];
-    struct privacy_erase_reply reply = {.parts = parts};
+    struct id parts[PRIVACY_ERASE_REPLY_PARTS_COUNT_MAX], requests[REQUESTS_ERASED_MAX];
+    struct privacy_erase_reply reply = {.parts = parts, .requests = requests};
     struct booking *booking = open_booking (call, &request->about);
     if (booking == NULL)
         return;
@@ -257,6 +269,9 @@ void person_erase_booking_apply (struct service_call *call)
     record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
     reply.parts_count = is_owner ? 0 : list_parts (call, &request->about, reservation, parts);
     reply.has_parts = reply.parts_count > 0;
+    if (!is_owner && order == NULL)
+        reply.requests_count = list_requests (call, reservation, false, requests, REQUESTS_ERASED_MAX);
+    reply.has_requests = reply.requests_count > 0;
     service_reply_ok (call, &privacy_erase_reply_type, &reply);
 }
 

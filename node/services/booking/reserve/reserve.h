@@ -284,8 +284,6 @@ bool reserve_book_held (
 void reserve_end (
     struct service_call *call, struct reservation *reservation, enum reserve_stage stage, const struct id *actor);
 
-/* A cancelled booking needs no other dates. Beyond the latest few, its requests expire. */
-void reserve_end_change_requests (struct service_call *call, const struct reservation *booked);
 void reserve_confirm_held (
     struct service_call *call, const struct reservation *held, const struct reservation *confirmed);
 void reserve_withdraw (struct service_call *call, const struct reservation *whole, const struct reservation *mine,

@@ -147,3 +147,46 @@ void reserve_change_request_run (
     handler (draft);
     draft_end (call, draft);
 }
+
+struct open_requests {
+    const struct id *customer;
+    const struct id *notifies; /* the booking whose requests in other shards are notified, or NULL */
+    struct id ids[CHANGE_REQUESTS_ENDED_MAX];
+    size_t count;
+};
+
+static enum service_row find_open (struct service_call *call, void *argument, const struct id *id)
+{
+    struct open_requests *open = argument;
+    struct reservation asked;
+    if (open->notifies != NULL && !service_is_local (call, id))
+        reserve_parts_tell_one (call, open->notifies, id);
+    else if (open->count < CHANGE_REQUESTS_ENDED_MAX && reserve_load (call, id, &asked) &&
+             asked.state == RESERVE_STATE_HELD && !asked.has_whole && id_equal (&asked.customer, open->customer))
+        open->ids[open->count++] = *id;
+    return SERVICE_ROW_SKIPPED;
+}
+
+static void end_requests (struct service_call *call, const struct id *booking, struct open_requests open)
+{
+    const struct key prefix = key_entity (TABLE_CHANGE_REQUEST, booking);
+    const size_t mark = call->arena->used;
+    struct reservation asked;
+    (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, true, find_open, &open);
+    for (size_t i = 0; i < open.count; i++, call->arena->used = mark)
+        if (reserve_load (call, &open.ids[i], &asked) && asked.state == RESERVE_STATE_HELD)
+            reserve_end (call, &asked, RESERVE_STAGE_RELEASED, open.customer);
+    call->arena->used = mark;
+}
+
+void reserve_change_request_end_here (struct service_call *call, const struct id *booking, const struct id *customer)
+{
+    end_requests (call, booking, (struct open_requests){.customer = customer});
+}
+
+void reserve_change_request_end_all (struct service_call *call, const struct reservation *booked)
+{
+    const bool notifies = call->rules >= RULES_6 && !booked->has_whole;
+    end_requests (call, booked->has_whole ? &booked->whole : &booked->reservation,
+        (struct open_requests){.customer = &booked->customer, .notifies = notifies ? &booked->reservation : NULL});
+}

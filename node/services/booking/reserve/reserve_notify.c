@@ -35,6 +35,12 @@ void reserve_parts_pass_on (struct service_call *call, const struct reservation 
     }
 }
 
+bool reserve_parts_asks_elsewhere (const struct service_call *call, const struct reservation *reservation)
+{
+    return call->rules >= RULES_6 && reservation->has_replaces && !reservation->has_whole &&
+           reservation->state == RESERVE_STATE_HELD && !service_is_local (call, &reservation->replaces);
+}
+
 void reserve_parts_tell (struct service_call *call, const struct reservation *reservation)
 {
     /* A part that only follows has nothing to tell; one that is to be moved follows first. */
@@ -43,5 +49,8 @@ void reserve_parts_tell (struct service_call *call, const struct reservation *re
         return;
     if (reservation->has_whole && method != METHOD_NUMBER_TXN_PREPARE)
         reserve_parts_tell_one (call, &reservation->reservation, &reservation->whole);
+    /* If it has a part in the booking's shard, the row for that part replaces this one, and says the same. */
+    if (reservation->version == 1 && reserve_parts_asks_elsewhere (call, reservation))
+        reserve_parts_tell_one (call, &reservation->reservation, &reservation->replaces);
     reserve_parts_pass_on (call, reservation);
 }

@@ -109,6 +109,9 @@ void reserve_parts_report (struct service_call *call, const struct reservation *
 /* The parts are to hear how their whole is, also where one of them has just told it something. */
 void reserve_parts_pass_on (struct service_call *call, const struct reservation *whole);
 
+/* Whether it is an open change request for a booking in another shard, which has to hear of it. */
+bool reserve_parts_asks_elsewhere (const struct service_call *call, const struct reservation *reservation);
+
 /* For who stores a reservation: the other shards are to hear of it. */
 void reserve_parts_tell (struct service_call *call, const struct reservation *reservation);
 

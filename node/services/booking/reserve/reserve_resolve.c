@@ -3,6 +3,7 @@
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_change_request.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
@@ -14,8 +15,6 @@
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
-
-#define CHANGE_REQUESTS_ENDED_MAX 4
 
 /* ---- Confirm */
 
@@ -310,29 +309,6 @@ void reserve_release_apply (struct service_call *call)
         reserve_give_back (call, &reservation, RESERVE_STAGE_RELEASED);
 }
 
-static enum service_row find_open_request (struct service_call *call, void *argument, const struct id *id)
-{
-    struct reservation *found = argument, asked;
-    if (!reserve_load (call, id, &asked) || asked.state != RESERVE_STATE_HELD || asked.has_whole ||
-        !id_equal (&asked.customer, &found->customer))
-        return SERVICE_ROW_SKIPPED;
-    found->reservation = *id;
-    return SERVICE_ROW_FULL;
-}
-
-void reserve_end_change_requests (struct service_call *call, const struct reservation *booked)
-{
-    struct key prefix = key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
-    size_t mark = call->arena->used;
-    for (size_t i = 0; i < CHANGE_REQUESTS_ENDED_MAX; i++, call->arena->used = mark) {
-        struct reservation found = {.customer = booked->customer}, asked;
-        (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, true, find_open_request, &found);
-        if (id_is_zero (&found.reservation) || !reserve_load (call, &found.reservation, &asked))
-            return;
-        reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &booked->customer);
-    }
-}
-
 static enum service_row find_own_request (struct service_call *call, void *argument, const struct id *id)
 {
     struct reservation *found = argument, asked;
@@ -390,7 +366,7 @@ void reserve_cancel_apply (struct service_call *call)
     if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
         return;
     if (!withdraws && id_equal (&call->principal.id, &reservation.customer))
-        reserve_end_change_requests (call, &reservation);
+        reserve_change_request_end_all (call, &reservation);
     if (fees.withdrawal && call->rules >= RULES_5)
         leave_change_requests (call, &reservation);
     if (withdraws)

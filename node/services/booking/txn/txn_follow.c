@@ -91,12 +91,19 @@ static void enter (
     reserve_store (call, part);
 }
 
+static bool is_cancelled_by (const struct txn_news *news, const struct id *customer)
+{
+    return news->state == RESERVE_STATE_CANCELLED && news->has_actor && id_equal (&news->actor, customer);
+}
+
 static void follow (struct service_call *call, struct reservation *part, const struct txn_news *news)
 {
     static const struct id nobody = {0};
     const struct id *actor = news->has_actor ? &news->actor : &nobody;
     enum reserve_state to = (enum reserve_state) news->state;
     bool old = news->version != 0 && news->version <= part->followed && !PLANTED (TXN_OLD_NEWS_COUNTS);
+    if (!old && news->has_taken && is_cancelled_by (news, &part->customer))
+        reserve_change_request_end_here (call, &part->whole, &part->customer);
     if (old || part->state >= RESERVE_STATE_RELEASED)
         return; /* or its provider took it out */
     if (part->state == RESERVE_STATE_CONFIRMED && to != RESERVE_STATE_CONFIRMED) {
@@ -113,8 +120,6 @@ static void follow (struct service_call *call, struct reservation *part, const s
         if (to == RESERVE_STATE_RELEASED && news->rest.stage == RESERVE_STAGE_DECLINED)
             part->stage = RESERVE_STAGE_DECLINED;
         enter (call, part, to, actor);
-        if (to == RESERVE_STATE_CANCELLED && news->has_taken && id_equal (actor, &part->customer))
-            reserve_end_change_requests (call, part);
         /* The whole has dropped it, and has to keep it on its bill. */
         if (to >= RESERVE_STATE_RELEASED && !news->has_taken && txn_has_money (call, part))
             reserve_parts_report (call, part);
@@ -234,6 +239,35 @@ static void lose (struct service_call *call, struct reservation *whole, const st
     reserve_store (call, whole);
 }
 
+/* ---- a change request in another shard than its booking */
+
+/* The booking lists it. If the customer has cancelled meanwhile, the reply says so. */
+static void hear_request (struct service_call *call, const struct txn_news *news, struct txn_follow_reply *reply)
+{
+    struct reservation booked;
+    if (!reserve_load (call, &news->replaces, &booked) || booked.has_whole || booked.has_replaces ||
+        !id_equal (&booked.customer, &news->requester))
+        return;
+    const struct key key = key_pair (TABLE_CHANGE_REQUEST, &news->replaces, &news->from);
+    const struct txn_news state = txn_news_of (&booked, &news->from);
+    service_mark (call, &key);
+    if (booked.state != RESERVE_STATE_CANCELLED || !is_cancelled_by (&state, &booked.customer))
+        return;
+    reply->has_news = true;
+    reply->news[reply->news_count++] = state;
+}
+
+/* One notification stands for all requests in this shard. The one that it names ends in any case, or the booking would
+ * repeat its reply for ever. */
+static void hear_booking (struct service_call *call, struct reservation *asked, const struct txn_news *news)
+{
+    if (!is_cancelled_by (news, &asked->customer))
+        return;
+    if (asked->state == RESERVE_STATE_HELD)
+        reserve_end (call, asked, RESERVE_STAGE_RELEASED, &asked->customer);
+    reserve_change_request_end_here (call, &asked->replaces, &asked->customer);
+}
+
 void txn_hear (struct service_call *call, const struct txn_news *news)
 {
     struct txn_prepared prepared;
@@ -259,6 +293,8 @@ void txn_hear (struct service_call *call, const struct txn_news *news)
         follow_rest (call, &reservation, news);
         follow_contact (call, &reservation, news);
         follow (call, &reservation, news);
+    } else if (reservation.has_replaces && !reservation.has_whole && id_equal (&reservation.replaces, &news->from)) {
+        hear_booking (call, &reservation, news);
     } else if (reservation.has_parts) {
         lose (call, &reservation, news);
     }
@@ -327,6 +363,8 @@ void txn_follow_apply (struct service_call *call)
             reserve_parts_change (call, &here, news, &request->part);
         if (!call->damaged && !stands (call, news))
             answer (call, news, &reply);
+        else if (news->has_replaces)
+            hear_request (call, news, &reply);
         call->arena->used = mark;
     }
     service_reply_ok (call, &txn_follow_reply_type, &reply);

@@ -101,6 +101,12 @@ static bool add_news (struct service_call *call, struct reservation *reservation
                      (waits || reserve_parts_find (reservation->parts, reservation->parts_count, other) != NULL);
     if (news->has_rest)
         news->rest = joint_rest (call, reservation, other);
+    if (reserve_parts_asks_elsewhere (call, reservation) &&
+        reserve_parts_shard_of (call, other) == reserve_parts_shard_of (call, &reservation->replaces)) {
+        news->has_replaces = news->has_requester = true;
+        news->replaces = reservation->replaces;
+        news->requester = reservation->customer;
+    }
     if (waits)
         txn_queue_describe (call, reservation, request);
     if (is_unsure (reservation, other)) {

@@ -13,18 +13,11 @@ import { paidOf, refundText, useBills } from "../payment/bills";
 import type { Expanded } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
-import { readChangeRequests } from "./move-quote";
 import { hasAnswer, stageOf } from "./stage";
 
 interface Props {
   booking: Reservation;
   expanded: Expanded;
-}
-
-/** The cancellation itself reaches only the requests in the booking's own shards. */
-async function releaseChangeRequests(booking: Reservation) {
-  for (const { id } of await readChangeRequests(booking))
-    await write("post", "/v1/reservations/{id}/release", { id }, {});
 }
 
 function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => void }) {
@@ -35,7 +28,6 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
   const paid = bills.reduce((sum, bill) => sum + paidOf(bill), 0);
   const cancel = async (expected_fee_minor: number) => {
     await write("post", "/v1/reservations/{id}/cancel", { id }, { expected_fee_minor });
-    await releaseChangeRequests(booking).catch(() => {}); // they expire in any case
     onClose();
   };
   return (

@@ -60,8 +60,12 @@ export async function readPersonalData(about: string, provider?: string) {
 }
 
 export async function erasePersonalData(about: string) {
-  const { parts = [] } = await write("delete", "/v1/personal-data/{about}", { about });
+  const { parts = [], requests = [] } = await write("delete", "/v1/personal-data/{about}", { about });
   for (const part of parts) await erasePersonalData(part);
+  for (const request of requests)
+    await erasePersonalData(request).catch((error: unknown) => {
+      if (!isRefusal(error, "NOT_ENDED") && !isRefusal(error, "NO_BOOKING")) throw error;
+    });
 }
 
 export function PersonalData({ of: { id, accepted_terms } }: { of: Reservation | Order }) {
