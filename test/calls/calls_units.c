@@ -3,6 +3,7 @@
 #include "node/services/base/item.h"
 #include "node/services/inventory/stock/claim.h"
 #include "schemas/zone/zone.h"
+#include "schemas/generated/schedule.h"
 #include "test/calls/calls.h"
 
 #define ROWS_MAX 512
@@ -357,6 +358,24 @@ static bool must_stay (struct calls_world *world, const struct unit_stay *stay)
     return stay->places[stay->places_count - 1].numbers_count > 0 && (stay->locked || in_house);
 }
 
+/* Whether the desk is closing a unit of the stay, or has asked to move guests out of the offers that it closes. */
+static bool is_closed_by_desk (struct calls_shard *shard, const struct unit_stay *stay)
+{
+    if (!is_cause (shard->world, METHOD_NUMBER_CATALOG_CLOSE))
+        return false;
+    const struct closure_request *request = shard->world->cause->request;
+    const struct unit_place *place = &stay->places[stay->places_count - 1];
+    for (size_t i = 0; i < place->numbers_count; i++) {
+        struct key key = key_entity (TABLE_UNIT, &place->offer);
+        key_u32 (&key, (uint32_t) place->numbers[i]);
+        const struct unit *unit = calls_decode (shard->world, &unit_type, calls_row (shard, key));
+        for (size_t k = 0; k < request->units_count; k++)
+            if (bytes_equal (unit->name, request->units[k]))
+                return true;
+    }
+    return request->move && !request->has_units;
+}
+
 /* Where the reservation's own items have changed too, only a single stay can be recognised with certainty. */
 static void check_fixed_stays (
     struct calls_shard *shard, const struct id *id, const struct unit_booking *before, const struct unit_booking *after)
@@ -378,7 +397,7 @@ static void check_fixed_stays (
         const struct unit_stay *was = &before->stays[i], *is = &after->stays[i];
         if (id_equal (&was->offer, &is->offer) && was->begin < is->end && is->begin < was->end &&
             was->places_count == is->places_count && must_stay (world, was) && (is->locked || is->arrived) &&
-            !same_units (was, is))
+            !same_units (was, is) && !is_closed_by_desk (shard, was))
             calls_fail ("a locked stay or a guest in the house was moved automatically", id);
         if (was->locked && !is->locked && same_dates && id_equal (&was->offer, &is->offer) &&
             !is_cause (world, METHOD_NUMBER_UNITS_LOCK))
