@@ -75,6 +75,23 @@ static void test_till__has_cash_that_is_not_captured_yet (void **state)
     assert_int_equal (latest (false).cash_minor, 0);
 }
 
+/* The recount after each entry must find no drift, although neither movement has a receipt. */
+static void test_till__hands_uncaptured_cash_back_by_transfer (void **state)
+{
+    (void) state;
+    struct id order = place (1), payment = authorise_cash (&desk, order);
+    struct pay_resolve_request request = {.payment = payment,
+        .step = 2,
+        .has_by_hand = true,
+        .by_hand = true,
+        .has_tender = true,
+        .tender = PAY_TENDER_TRANSFER};
+    advance (&order, ORDER_EVENT_KIND_DECLINE);
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &request), STATUS_OK);
+    assert_int_equal (latest (false).cash_minor, 2800);
+    assert_int_equal (latest (false).lines[1].refunded_minor, 2800);
+}
+
 static void test_till__pays_a_refused_card_refund_unless_the_processor_did (void **state)
 {
     (void) state;
@@ -156,6 +173,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (counts_a_refund_for_whoever_hands_it_back),
         TEST (has_cash_that_is_not_captured_yet),
+        TEST (hands_uncaptured_cash_back_by_transfer),
         TEST (pays_a_refused_card_refund_unless_the_processor_did),
         TEST (offsets_a_mistake_of_a_closed_shift_in_the_next),
         TEST (refuses_a_wrong_closing),

@@ -110,6 +110,26 @@ static bool has_methods (const struct payment *payment)
     return true;
 }
 
+/* What a payment has left in the till by method without any receipt: all of it until it is captured, and after its
+ * cancellation the difference if it was handed back by another method. */
+static uint64_t weigh_uncaptured (struct service_call *call, const struct payment *payment)
+{
+    if (payment->state == PAY_STATE_AUTHORIZED)
+        return weigh_method (brought_in (call, payment), payment->currency, payment->way, payment->tender);
+    if (payment->state != PAY_STATE_VOIDED || payment->way != PAY_WAY_DESK || payment->has_reversed_ms ||
+        payment->tender == PAY_TENDER_IMPORTED)
+        return 0;
+    bool was_taken = false;
+    for (size_t i = 0; i < payment->steps_count; i++) {
+        const struct pay_step *step = &payment->steps[i];
+        was_taken = was_taken || (step->kind == PAY_STEP_KIND_AUTHORIZE && step->result == PAY_RESULT_DONE);
+        if (was_taken && step->kind == PAY_STEP_KIND_VOID && step->has_tender)
+            return weigh_method ((int64_t) step->amount_minor, payment->currency, PAY_WAY_DESK, payment->tender) -
+                   weigh_method ((int64_t) step->amount_minor, payment->currency, PAY_WAY_DESK, step->tender);
+    }
+    return 0;
+}
+
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
 {
     const struct key prefix = key_entity (TABLE_PAYMENT_OF, provider);
@@ -126,9 +146,7 @@ static void recount_provider (struct service_call *call, struct recount *recount
         compares = is_comparable (&payment, takings.since_ms);
         takings.balance -= weigh (brought_in (call, &payment), payment.currency);
         compares_methods = compares_methods && has_methods (&payment);
-        if (payment.state == PAY_STATE_AUTHORIZED) /* it has no receipt yet */
-            takings.by_method -=
-                weigh_method (brought_in (call, &payment), payment.currency, payment.way, payment.tender);
+        takings.by_method -= weigh_uncaptured (call, &payment);
     }
     if (compares && compares_methods)
         take_receipts (call, provider, &takings);
