@@ -253,6 +253,18 @@ static uint64_t agreed_in_requests (struct calls_world *world, const struct id *
     return units;
 }
 
+/* A provider that has withdrawn returns at its agreed price. */
+static uint64_t agreed_before_withdrawal (const struct reservation *before, const struct id *offer)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; before != NULL && i < before->withdrawn_count; i++) {
+        const struct reserve_item *item = &before->withdrawn[i];
+        if (item->has_agreed_price_minor && id_equal (&item->offer, offer))
+            units += (item->has_count ? item->count : 1) * (item->has_quantity ? item->quantity : 1);
+    }
+    return units;
+}
+
 static void check_change (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
     const struct reservation *after)
 {
@@ -271,8 +283,9 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
             (after->has_stages ? after->stages[line->item] : after->stage) == RESERVE_STAGE_REQUESTED)
             continue; /* the booking's agreed price, which the provider has yet to approve */
         if ((posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer)) &&
-            (posted || agreed_units (after, &line->offer) >
-                           agreed_units (before, &line->offer) + agreed_in_requests (world, id, &line->offer)) &&
+            (posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer) +
+                                                                agreed_before_withdrawal (before, &line->offer) +
+                                                                agreed_in_requests (world, id, &line->offer)) &&
             !is_desk (world, call->caller, &line->offer))
             calls_fail ("somebody else than its provider agreed a price or changed a charge", id);
     }
