@@ -149,15 +149,26 @@ uint64_t reserve_deposit_of_parts (const struct reservation *whole)
     return sum;
 }
 
+/* Any payment books a hold that lacks no deposit, so the whole has to hear of it. */
+static bool has_payment (struct service_call *call, const struct reservation *part)
+{
+    struct id payees[RESERVE_PAYEES_MAX];
+    const size_t count = call->rules >= RULES_6 ? reserve_payees (call, part, payees) : 0;
+    for (size_t i = 0; i < count; i++)
+        if (bill_due (call, &part->reservation, &payees[i], 1, part->currency) == 0)
+            return true;
+    return false;
+}
+
 void reserve_deposit_describe (
     struct service_call *call, const struct reservation *part, struct reservation_part *described)
 {
     uint64_t not_owed = folio_saved_by_no_show (call, part);
     described->deposit_minor = amount_min (reserve_deposit_total (call, part), MINOR_UNITS_MAX);
     described->has_deposit_minor = described->deposit_minor > 0;
-    described->has_deposit_paid = described->deposit_paid = described->has_deposit_minor && part->pay_later &&
-                                                            part->state == RESERVE_STATE_HELD &&
-                                                            reserve_customer_has_paid (call, part);
+    described->has_deposit_paid = described->deposit_paid =
+        part->pay_later && part->state == RESERVE_STATE_HELD &&
+        (described->has_deposit_minor ? reserve_customer_has_paid (call, part) : has_payment (call, part));
     described->has_no_show_minor = not_owed > 0 && part->total_minor <= MINOR_UNITS_MAX;
     described->no_show_minor = described->has_no_show_minor ? part->total_minor - not_owed : 0;
 }
