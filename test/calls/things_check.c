@@ -86,14 +86,16 @@ static void check_waiting (struct resort *resort, const struct things_sale *sale
         calls_fail ("a newcomer gets what somebody waits for", &sale->id);
 }
 
-/* If the waiter who was just served gave their place back, nobody who came earlier could have it. */
-static void check_order (struct resort *resort, size_t served)
+/* If the waiter who was just served gave their place back, nobody who came earlier could have it. Serving them
+ * may have moved other guests, which is never done for another offer, and giving the place back does not undo that. */
+static void check_order (struct resort *resort, size_t served, bool has_moved_guests)
 {
     const struct calls_savepoint saved = calls_save (resort->world);
     (void) laws_must (resort->world, resort->owner, METHOD_NUMBER_RESERVE_RELEASE,
         &(struct reserve_release_request){.reservation = resort->sales[served].id});
     for (size_t i = 0; i < served; i++)
         if (resort->sales[i].stage == RESERVE_STAGE_WAITING &&
+            (!has_moved_guests || resort->sales[i].offer == resort->sales[served].offer) &&
             laws_get (resort->world, &resort->sales[i].id)->stage == RESERVE_STAGE_HELD)
             calls_fail ("a later waiter was served first", &resort->sales[served].id);
     calls_roll_back (resort->world, saved);
@@ -102,13 +104,16 @@ static void check_order (struct resort *resort, size_t served)
 void things_check (struct resort *resort)
 {
     uint64_t stages[THINGS_SALES_MAX];
+    bool has_moved_guests = false;
     for (size_t i = 0; i < resort->count; i++) {
+        const unsigned unit = resort->sales[i].unit;
         stages[i] = resort->sales[i].stage;
         read_sale (resort, &resort->sales[i]);
+        has_moved_guests = has_moved_guests || (unit != 0 && (resort->sales[i].unit & ~unit) != 0);
     }
     for (size_t i = 0; i < resort->count; i++)
         if (stages[i] == RESERVE_STAGE_WAITING && resort->sales[i].stage == RESERVE_STAGE_HELD)
-            check_order (resort, i);
+            check_order (resort, i, has_moved_guests);
     for (uint64_t hour = resort->world->now_ms / 3600000; hour < 24 * resort->first_day + HOURS; hour++)
         check_hour (resort, hour);
     check_guests (resort);
