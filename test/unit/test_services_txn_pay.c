@@ -393,6 +393,25 @@ static void test_services_txn__a_part_that_returns_keeps_its_agreed_price (void 
     assert_int_equal (world_reservation (w, &id).total_minor, 800);
 }
 
+static void test_services_txn__a_part_that_the_customer_drops_loses_its_agreed_price (void **state)
+{
+    (void) state;
+    const struct principal desk = world_principal (300, ROLE_CUSTOMER | ROLE_STAFF);
+    struct id part, id = make (RESERVE_MODE_BOOK, &part), provider = world_reservation (w, &id).providers[0];
+    const struct reserve_item agreed = {
+        .offer = music, .first = 1, .has_agreed_price_minor = true, .agreed_price_minor = 300};
+    world_member (w, &provider, &desk, MEMBER_ROLE_STAFF);
+    tell (w, o);
+    assert_int_equal (world_move (o, &node, &part, &agreed, 1), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &id), STATUS_OK);
+    tell (w, o);
+    move_to (&id, 1, 2);
+    tell (w, o);
+    assert_int_equal (world_reservation (o, &part).state, RESERVE_STATE_CANCELLED);
+    assert_int_equal (requested_price (&id, 1), 500);
+}
+
 static void test_services_txn__two_desks_that_add_at_once_cut_no_list (void **state)
 {
     (void) state;
@@ -511,6 +530,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_txn__no_hold_outlasts_an_item_of_a_part, setup, teardown),
         TEST (no_hold_is_prolonged_past_an_item_of_a_part),
         TEST (a_payment_to_a_part_without_a_deposit_books_the_hold),
+        TEST (a_part_that_the_customer_drops_loses_its_agreed_price),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),

@@ -178,6 +178,16 @@ static uint64_t withdrawal_ms (const struct reservation *record)
     return at_ms;
 }
 
+/* A part ends with the items of the last provider that leaves it. It also ends when the customer drops it. */
+static bool has_been_withdrawn (struct service_call *call, const struct reservation *record)
+{
+    for (size_t i = 0; record->has_whole && record->state > RESERVE_STATE_CONFIRMED && i < record->answers_count; i++)
+        if (record->answers[i].kind == ANSWER_KIND_WITHDREW &&
+            reserve_items_at (call, record, &record->answers[i].provider) != 0)
+            return true;
+    return false;
+}
+
 void joint_find_withdrawn (struct service_call *call, struct reserve_basket *basket)
 {
     struct key prefix = prefix_of (call, basket->replaces, &basket->customer), at = {.len = 0};
@@ -193,8 +203,7 @@ void joint_find_withdrawn (struct service_call *call, struct reserve_basket *bas
             call->arena->used = mark;
             continue;
         }
-        /* A part ends with the items of the last provider that leaves it. */
-        const bool has_left = record.has_whole && record.state > RESERVE_STATE_CONFIRMED;
+        const bool has_left = has_been_withdrawn (call, &record);
         latest_ms = withdrawal_ms (&record);
         basket->withdrawn = has_left ? record.items : record.withdrawn;
         basket->withdrawn_count = has_left ? record.items_count : record.withdrawn_count;
