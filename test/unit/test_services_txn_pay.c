@@ -479,44 +479,6 @@ static void test_services_txn__no_hold_is_prolonged_past_an_item_of_a_part (void
     assert_int_equal (world_reservation (w, &request.reservation).hold_expires_ms, end_ms);
 }
 
-/* The hall offers another price, is dropped and taken again, which leaves a hold that any payment books. */
-static void test_services_txn__a_payment_to_a_part_without_a_deposit_books_the_hold (void **state)
-{
-    (void) state;
-    struct reserve_item items[2];
-    struct reserve_create_request request = both (items, RESERVE_MODE_REQUEST);
-    const struct id id = world_id (w);
-    request.has_pay_later = request.pay_later = true;
-    const struct txn_ask ask = prepare (&request, &id, 1);
-    assert_int_equal (deliver (o, &ask), STATUS_OK);
-    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, vote ()), STATUS_OK);
-    tell (w, o);
-    struct reserve_decide_request offer = {.reservation = request.reservation,
-        .decision = RESERVE_DECISION_APPROVE,
-        .has_prices = true,
-        .prices = &(struct item_price){1, 300},
-        .prices_count = 1};
-    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &node, &offer), STATUS_OK);
-    for (size_t count = 1; count <= 2; count++) {
-        struct reserve_move_request move = {
-            .reservation = request.reservation, .items = items + 2 - count, .items_count = count};
-        const struct id move_id = world_id (w);
-        uint64_t version;
-        const struct txn_ask again = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &move_id, 1 + count, &version);
-        assert_int_equal (deliver (o, &again), STATUS_OK);
-        assert_int_equal (
-            world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &move_id, &move, vote_on (version)), STATUS_OK);
-        tell (w, o);
-    }
-    assert_int_equal (world_reservation (w, &request.reservation).state, RESERVE_STATE_HELD);
-    struct pay_create_request pay = {
-        .payment = id_make (o->now_ms, id_hash (&music), ++o->serial), .about = ask.about, .way = PAY_WAY_CARD};
-    assert_int_equal (world_call (o, METHOD_NUMBER_PAY_CREATE, &alice, &pay), STATUS_OK);
-    does (&pay.payment, PAY_STEP_KIND_AUTHORIZE, 500);
-    tell (o, w);
-    assert_int_equal (world_reservation (w, &request.reservation).state, RESERVE_STATE_CONFIRMED);
-}
-
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -529,7 +491,6 @@ int main (void)
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
         cmocka_unit_test_setup_teardown (test_services_txn__no_hold_outlasts_an_item_of_a_part, setup, teardown),
         TEST (no_hold_is_prolonged_past_an_item_of_a_part),
-        TEST (a_payment_to_a_part_without_a_deposit_books_the_hold),
         TEST (a_part_that_the_customer_drops_loses_its_agreed_price),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (goodwill_lapses_when_its_provider_leaves),

@@ -59,7 +59,10 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
         part.has_rest = true;
         part.rest = news->rest;
     }
-    joint_forget_answers (call, &part, &part);
+    struct reservation before = part;
+    before.items = present.items;
+    before.items_count = has_units ? present.items_count : 0;
+    joint_forget_answers (call, &before, &part);
     part.has_alone = part.alone = news->alone;
     if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */
         stay_cancel_part (call, &part, news->fee_minor);
@@ -137,6 +140,24 @@ static void follow_contact (struct service_call *call, struct reservation *part,
         reserve_store_update (call, part);
 }
 
+/* The whole knows who has withdrawn in other shards: a provider may have returned while this part was not in it. */
+static bool forget_withdrawals (struct service_call *call, struct reservation *part)
+{
+    const size_t count = part->answers_count;
+    struct provider_answer *all = part->answers;
+    part->answers = service_alloc (call, count * sizeof *all);
+    part->answers_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        bool stands = all[i].kind != ANSWER_KIND_WITHDREW || service_is_local (call, &all[i].provider);
+        for (size_t k = 0; k < part->rest.withdrawals_count; k++)
+            stands = stands || id_equal (&part->rest.withdrawals[k].provider, &all[i].provider);
+        if (stands)
+            part->answers[part->answers_count++] = all[i];
+    }
+    part->has_answers = part->answers_count > 0;
+    return part->answers_count < count;
+}
+
 static void follow_rest (struct service_call *call, struct reservation *part, const struct txn_news *news)
 {
     if (!news->has_rest || news->rest.version < part->rest.version)
@@ -146,6 +167,8 @@ static void follow_rest (struct service_call *call, struct reservation *part, co
                    (count == 0 || memcmp (news->rest.providers, part->rest.providers, count * sizeof (struct id)) == 0);
     part->has_rest = true;
     part->rest = news->rest;
+    if (call->rules >= RULES_6 && forget_withdrawals (call, part))
+        is_same = false;
     for (size_t i = 0; i < news->rest.withdrawals_count; i++) {
         const struct provider_withdrawal *left = &news->rest.withdrawals[i];
         is_same = !joint_put_answer (
