@@ -62,6 +62,22 @@ static void test_resources__the_house_takes_its_rooms (void **state)
     assert_refused (world_call (w, METHOD_NUMBER_UNITS_UPDATE, &admin, &rename), REFUSED, "IN_USE");
 }
 
+static void test_resources__a_house_that_takes_the_last_room_lets_the_overbooking_begin (void **state)
+{
+    (void) state;
+    struct id rooms = venue (OFFER_KIND_ROOM, 1440, 2), house = venue (OFFER_KIND_ROOM, 1440, 1), waiting;
+    const struct reserve_item stay = world_item (&rooms, TUESDAY, 2, 1);
+    assert_ok (add_units (&rooms, "AB"));
+    assert_ok (take (&house, "B"));
+    assert_ok (block (&rooms, "A", TUESDAY, 1));
+    assert_ok (PATCH (rooms, .has_policy = true, .policy = {.has_overbooking = true, .overbooking = 1}));
+    (void) book (&alice, &house, TUESDAY + 1, 1);
+    assert_ok (world_reserve (w, &bob, RESERVE_MODE_WAITLIST, &stay, 1, &waiting));
+    assert_int_equal (world_reservation (w, &waiting).stage, RESERVE_STAGE_WAITING);
+    (void) book (&alice, &house, TUESDAY, 1);
+    assert_int_equal (world_reservation (w, &waiting).stage, RESERVE_STAGE_HELD);
+}
+
 static void test_resources__a_band_with_two_packages_is_available_once (void **state)
 {
     (void) state;
@@ -517,6 +533,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (two_packages_share_a_band),
         TEST (the_house_takes_its_rooms),
+        TEST (a_house_that_takes_the_last_room_lets_the_overbooking_begin),
         TEST (a_band_with_two_packages_is_available_once),
         TEST (a_hire_of_days_has_only_their_hours),
         TEST (a_class_keeps_its_court),

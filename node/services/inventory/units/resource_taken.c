@@ -571,7 +571,8 @@ void resources_tell (const struct resources *self, struct range buckets, bool so
         if (rival->next != NULL && rival->next->side == rival->side)
             continue;
         struct range theirs = translate (self, &self->own, buckets, rival->side, true);
-        if (!sold && rival->side->head.kind == OFFER_KIND_TABLE) /* it may be joined with those of other offers */
+        /* A table may be joined with those of other offers. Taking the last free unit lets the overbooking begin. */
+        if (sold ? rival->side->head.overbooking > 0 : rival->side->head.kind == OFFER_KIND_TABLE)
             counter_freed_provider (self->call, &rival->side->head.provider);
         else if (!sold)
             counter_freed (self->call, &rival->side->head.offer);
