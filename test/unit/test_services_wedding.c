@@ -365,6 +365,25 @@ static void test_wedding__each_business_keeps_the_guest_for_its_own_period (void
     assert_false (seen_by (&admin, &id).has_contact || seen_by (&host, &id).has_guests);
 }
 
+static void test_wedding__an_erasure_spares_guests_that_another_business_registered_again (void **state)
+{
+    (void) state;
+    const struct id id = book_wedding ();
+    const struct privacy_request about = {.about = id};
+    pass_days (TUESDAY + 5);
+    assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &host, &about));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &host,
+        &(struct reserve_update_request){.reservation = id,
+            .has_guests = true,
+            .guests = &(struct registered_guest){.name = BYTES_LITERAL ("Ann")},
+            .guests_count = 1}));
+    assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &drummer, &about));
+    pass_days (TUESDAY + 6);
+    assert_true (seen_by (&host, &id).has_guests);
+    assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &host, &about));
+    assert_false (seen_by (&admin, &id).has_contact || seen_by (&host, &id).has_guests);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_wedding__##name, setup_wedding, teardown)
 
 static void report_done (const struct id *payment, uint64_t step)
@@ -464,6 +483,7 @@ int main (void)
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
         TEST (a_deletion_finishes_although_a_cancellation_begins_a_refund),
+        TEST (an_erasure_spares_guests_that_another_business_registered_again),
         TEST (an_export_has_each_message_once),
         TEST (an_erasure_reaches_a_replaced_business),
         TEST (a_withdrawal_ends_when_the_booking_is_reinstated),

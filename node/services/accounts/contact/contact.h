@@ -91,6 +91,9 @@ bool contact_forget_for (struct service_call *call, struct reservation *reservat
 void contact_forget_conversation (struct service_call *call, const struct id *booking, const struct id *party);
 bool contact_is_forgotten (const struct reservation *reservation, const struct id *provider);
 
+/* Whether the provider has personal data: it has not erased them, or has registered guests again since. */
+bool contact_is_kept (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
 /* Whether each provider that the caller works for has erased the contact. */
 bool contact_is_hidden (struct service_call *call, const struct reservation *reservation);
 void contact_hide (struct reservation *shown);

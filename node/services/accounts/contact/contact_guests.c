@@ -136,6 +136,12 @@ static void keep_countries (struct service_call *call, const struct id *reservat
     call->arena->used = mark;
 }
 
+bool contact_guests_exist (struct service_call *call, const struct id *reservation, const struct id *provider)
+{
+    const struct key key = key_pair (TABLE_GUEST_LIST, reservation, provider);
+    return service_exists (call, &key);
+}
+
 bool contact_guests_forget (struct service_call *call, const struct id *reservation, const struct id *provider)
 {
     const struct keepers keepers = keepers_of (call, reservation);

@@ -27,6 +27,8 @@ void contact_guests_store (
 size_t contact_guests_item (
     const struct reservation *reservation, uint32_t items, const struct registered_guest *guest);
 
+bool contact_guests_exist (struct service_call *call, const struct id *reservation, const struct id *provider);
+
 /* Removes all lists. Returns whether there was one. */
 bool contact_guests_forget (
     struct service_call *call, const struct id *reservation, const struct id *provider /* NULL: all */);

@@ -33,6 +33,12 @@ void contact_hide (struct reservation *shown)
     shown->contact = (struct contact){0};
 }
 
+bool contact_is_kept (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return !contact_is_forgotten (reservation, provider) ||
+           (call->rules >= RULES_6 && contact_guests_exist (call, &reservation->reservation, provider));
+}
+
 bool contact_forget_for (struct service_call *call, struct reservation *reservation, const struct id *provider)
 {
     struct id *forgotten = service_alloc (call, reservation->items_count * sizeof *forgotten);
@@ -42,7 +48,11 @@ bool contact_forget_for (struct service_call *call, struct reservation *reservat
         forgotten[count] = offer_head_of (call, &reservation->items[i].offer).provider;
         count += id_equal (&forgotten[count], provider) || contact_is_forgotten (reservation, &forgotten[count]);
     }
-    if (call->rules < RULES_5 || (count == reservation->items_count &&
+    bool is_kept = false;
+    for (size_t i = 0; i < count; i++)
+        is_kept =
+            is_kept || (!id_equal (&forgotten[i], provider) && contact_is_kept (call, reservation, &forgotten[i]));
+    if (call->rules < RULES_5 || (count == reservation->items_count && !is_kept &&
                                      contact_retention_reservation_end (call, reservation, NULL) <= call->time_ms))
         return contact_forget_reservation (call, reservation);
     bool is_new = !contact_is_forgotten (reservation, provider);

@@ -177,7 +177,7 @@ static uint64_t reservation_due (struct service_call *call, const struct reserva
     for (size_t i = 0; i < reservation->items_count; i++) {
         struct offer_head head = {0};
         if (offer_head_load (call, &reservation->items[i].offer, &head) &&
-            contact_is_forgotten (reservation, &head.provider))
+            !contact_is_kept (call, reservation, &head.provider))
             continue;
         due_ms = amount_min (due_ms, provider_due (call, reservation, &head.provider));
         is_kept = true;
@@ -228,7 +228,7 @@ static void look_at_reservation (struct service_call *call, const struct id *id)
         reservation.items_count == 0 && due_ms <= call->time_ms && contact_forget_reservation (call, &reservation);
     for (size_t i = 0; i < reservation.items_count && due_ms <= call->time_ms; i++) {
         const struct id provider = offer_head_of (call, &reservation.items[i].offer).provider;
-        if (!contact_is_forgotten (&reservation, &provider) &&
+        if (contact_is_kept (call, &reservation, &provider) &&
             provider_due (call, &reservation, &provider) > call->time_ms)
             continue;
         changed = contact_forget_for (call, &reservation, &provider) || changed;
