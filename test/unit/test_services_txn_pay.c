@@ -393,6 +393,23 @@ static void test_services_txn__a_part_that_returns_keeps_its_agreed_price (void 
     assert_int_equal (world_reservation (w, &id).total_minor, 800);
 }
 
+static void test_services_txn__a_withdrawal_counts_no_more_once_its_provider_is_back (void **state)
+{
+    (void) state;
+    struct id part, id = make (RESERVE_MODE_BOOK, &part);
+    const struct reserve_item agreed = {
+        .offer = music, .first = 2, .has_agreed_price_minor = true, .agreed_price_minor = 300};
+    tell (w, o);
+    assert_int_equal (world_move (o, &node, &part, &agreed, 1), STATUS_OK);
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &node, &part), STATUS_OK);
+    tell (o, w);
+    assert_int_equal (requested_price (&id, 2), 300);
+    o->now_ms += 1000;
+    move_to (&id, 2, 2);
+    tell (w, o);
+    assert_int_equal (requested_price (&id, 2), 500);
+}
+
 static void test_services_txn__a_part_that_the_customer_drops_loses_its_agreed_price (void **state)
 {
     (void) state;
@@ -492,6 +509,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_txn__no_hold_outlasts_an_item_of_a_part, setup, teardown),
         TEST (no_hold_is_prolonged_past_an_item_of_a_part),
         TEST (a_part_that_the_customer_drops_loses_its_agreed_price),
+        TEST (a_withdrawal_counts_no_more_once_its_provider_is_back),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),

@@ -188,10 +188,28 @@ static bool has_been_withdrawn (struct service_call *call, const struct reservat
     return false;
 }
 
+/* Whether the provider has been in a later part of the booking. */
+static bool is_superseded (struct service_call *call, struct key prefix, const struct reservation *part)
+{
+    const struct id provider = offer_head_of (call, &part->items[0].offer).provider;
+    const size_t mark = call->arena->used;
+    struct key at = {.len = 0};
+    bool found = false;
+    for (size_t seen = 0; !found && seen < SAME_TIME_MAX && rows_next (call->state, prefix, &at);
+         seen++, call->arena->used = mark) {
+        const struct id id = rows_last_id (&at);
+        struct reservation later;
+        found = reserve_load (call, &id, &later) && later.has_whole && id_equal (&later.whole, &part->whole) &&
+                later.created_ms > part->created_ms && reserve_items_at (call, &later, &provider) != 0;
+    }
+    return found;
+}
+
 void joint_find_withdrawn (struct service_call *call, struct reserve_basket *basket)
 {
     struct key prefix = prefix_of (call, basket->replaces, &basket->customer), at = {.len = 0};
     uint64_t latest_ms = 0;
+    struct reservation latest = {0};
     for (size_t seen = 0; call->rules >= RULES_6 && seen < SAME_TIME_MAX && rows_next (call->state, prefix, &at);
          seen++) {
         const struct id id = rows_last_id (&at);
@@ -203,11 +221,14 @@ void joint_find_withdrawn (struct service_call *call, struct reserve_basket *bas
             call->arena->used = mark;
             continue;
         }
-        const bool has_left = has_been_withdrawn (call, &record);
         latest_ms = withdrawal_ms (&record);
-        basket->withdrawn = has_left ? record.items : record.withdrawn;
-        basket->withdrawn_count = has_left ? record.items_count : record.withdrawn_count;
+        latest = record;
     }
+    if (latest_ms == 0)
+        return;
+    const bool has_left = has_been_withdrawn (call, &latest) && !is_superseded (call, prefix, &latest);
+    basket->withdrawn = has_left ? latest.items : latest.withdrawn;
+    basket->withdrawn_count = has_left ? latest.items_count : latest.withdrawn_count;
 }
 
 const struct reserve_item *joint_restore_agreed (struct service_call *call, const struct reserve_basket *basket,
