@@ -17,7 +17,8 @@ struct wedding {
     struct id booking, request, rivals[JOINT_RIVALS]; /* zero: none */
     struct id talks[JOINT_SIDES + 1];                 /* the couple's is last */
     uint64_t day;
-    bool was_split; /* a provider has left */
+    enum joint_side asked_alone; /* always the same, since a move takes over only one request in each shard */
+    bool was_split;              /* a provider has left */
     size_t len;
     char view[JOINT_VIEW_BYTES];
 };

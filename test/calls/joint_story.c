@@ -76,7 +76,7 @@ static void ask (struct wedding *wedding, struct choice choice)
     bool replaces = booking != NULL && booking->stage == RESERVE_STAGE_CONFIRMED;
     struct reserve_item items[] = {
         item_of (wedding, JOINT_HALL, choice.day), item_of (wedding, JOINT_BAND, choice.day)};
-    const size_t first = replaces && choice.way % 5 == 0 ? choice.side : JOINT_HALL;
+    const size_t first = replaces && choice.way % 5 == 0 ? wedding->asked_alone : JOINT_HALL;
     struct reserve_create_request create = {.reservation = calls_new_id (wedding->world, id_hash (&items[first].offer)),
         .mode = replaces ? RESERVE_MODE_REQUEST : modes[choice.way % CALLS_COUNT (modes)],
         .items = items + first,
@@ -272,6 +272,7 @@ void joint_story (struct calls_world *world)
     world->now_ms = (world->now_ms / CALLS_DAY_MS + 1) * CALLS_DAY_MS;
     for (uint32_t i = 0; i < 2; i++) {
         twins[i] = (struct wedding){.world = world, .day = world->now_ms / CALLS_DAY_MS};
+        twins[i].asked_alone = twins[i].day % 3 == 0 ? JOINT_HALL : JOINT_BAND;
         open_wedding (&twins[i], 1 + i, terms);
     }
     for (size_t made = 0; made < STEPS; made++) {
