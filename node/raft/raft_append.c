@@ -182,6 +182,8 @@ enum status raft_append_receive (struct raft *raft, const struct raft_message *m
     uint64_t matched = take_entries (raft, entries, count, previous);
     if (matched == 0 && count > 0)
         return STATUS_INVALID_ARGUMENT;
+    if (raft->emptied && raft_log_term (&raft->log, matched) == message->term)
+        raft->emptied = false; /* it has all that this leader had when it was elected */
     if (matched > previous || count == 0 || !told_lately (raft))
         acknowledge (raft, matched);
     advance_commit (raft, message->commit < matched ? message->commit : matched);

@@ -151,6 +151,31 @@ static void test_raft_suspect__emptied_never_stands (void **state)
     rig_close (&rig);
 }
 
+/* Its log may then be the longest, and it would refuse every other candidate for ever. */
+static void test_raft_suspect__emptied_stands_once_it_has_a_leaders_own_entry (void **state)
+{
+    (void) state;
+    struct rig rig;
+    struct raft_configuration voters = rig_voters (3);
+    struct raft_stored stored = {.term = 4, .configuration = &voters};
+    rig_open_stored (&rig, &(struct raft_options){.suspect = true, .emptied = true, .life = OWN_LIFE}, &stored);
+    for (uint64_t index = 1; index <= 2; index++) {
+        const struct raft_entry entry = rig_entry (index, 2 + index, "entry");
+        struct raft_message append = rig_message (&rig, RAFT_APPEND, 2, 4);
+        append.index = index - 1;
+        append.log_term = index == 1 ? 0 : 3;
+        append.entries = &entry;
+        append.count = 1;
+        assert_int_equal (rig_receive (&rig, append), STATUS_OK);
+        rig_turn (&rig);
+        rig_sync (&rig);
+        rig_reset (&rig);
+        rig_step (&rig, (struct raft_event){.type = RAFT_CAMPAIGN});
+        assert_int_equal (rig_status (&rig).role, index == 1 ? RAFT_FOLLOWER : RAFT_PRE_CANDIDATE);
+    }
+    rig_close (&rig);
+}
+
 static void answer_all (struct rig *rig, uint8_t type, uint64_t term, uint8_t flags)
 {
     for (uint64_t from = 2; from <= 3; from++) {
@@ -534,6 +559,7 @@ int main (void)
         cmocka_unit_test (test_raft_suspect__two_of_three_are_not_enough_with_one),
         cmocka_unit_test (test_raft_suspect__all_voters_elect_the_highest_log),
         cmocka_unit_test (test_raft_suspect__emptied_never_stands),
+        cmocka_unit_test (test_raft_suspect__emptied_stands_once_it_has_a_leaders_own_entry),
         cmocka_unit_test (test_raft_suspect__decide_only_terms_that_none_can_have_forgotten),
         cmocka_unit_test (test_raft_suspect__is_not_needed_by_a_majority),
         cmocka_unit_test (test_raft_suspect__is_cleared_past_the_commit_index),
