@@ -81,6 +81,25 @@ struct look {
     bool news;
 };
 
+/* A replica that starts over gets a new generation, and its cut goes back to 0. */
+static bool has_started_over (const struct look *look, struct bytes cut_key, struct bytes cut)
+{
+    uint8_t key[PACK_MARK_KEY_BYTES];
+    struct bytes fields;
+    size_t len;
+    char *failed = NULL;
+    if (cut_key.data[0] != 'c' || cut_key.len != sizeof key || pack_unseal (cut_key, cut, &fields) != STATUS_OK ||
+        fields.len < 8 || bytes_get_u64 (fields.data) != 0)
+        return false;
+    memcpy (key, cut_key.data, sizeof key);
+    key[0] = 'g';
+    char *got = rocksdb_get (look->store->log.db, look->store->log.read, (const char *) key, sizeof key, &len, &failed);
+    const bool has_generation = got != NULL;
+    rocksdb_free (got);
+    rocksdb_free (failed);
+    return has_generation;
+}
+
 /* Whether the database knows the row, or something newer in its place. */
 static bool known (const struct look *look, struct bytes key, struct bytes value)
 {
@@ -94,7 +113,8 @@ static bool known (const struct look *look, struct bytes key, struct bytes value
         rocksdb_free (failed); /* whoever needs it meets that again */
         return true;
     }
-    bool fine = got != NULL && (key.data[0] == 't' || !log_rows_newer (key, value, bytes_of (got, len)));
+    bool fine = got != NULL && (key.data[0] == 't' || !log_rows_newer (key, value, bytes_of (got, len)) ||
+                                   has_started_over (look, key, bytes_of (got, len)));
     rocksdb_free (got);
     if (fine || key.len != PACK_MARK_KEY_BYTES)
         return fine;

@@ -186,6 +186,41 @@ static void test_store_unlisted__an_index_that_lost_its_end (void **state)
     fixture_remove (dir);
 }
 
+/* A crash leaves a file of an unfinished flush or compaction, whose cut is higher than that of a replica that started over. */
+static void test_store_unlisted__a_cut_from_before_a_replica_started_over (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX], path[FIXTURE_PATH_MAX * 2], left[FIXTURE_PATH_MAX * 2];
+    struct fixture_recovered recovered = {0};
+    struct store_error error = {.text = ""};
+    const char *why;
+    bool whole;
+    uint64_t term = 1;
+    fixture_dir (dir);
+    struct store *store = rebuild_open_well (dir, &recovered);
+    struct store_turn *turn = store_turn_new (store);
+    fixture_found (turn, 1, 101);
+    replace_entries (turn, &term, 1);
+    assert_int_equal (store_turn_compact (turn, 1, 101, 1, term, BYTES_LITERAL ("c")), STATUS_OK);
+    fixture_commit (turn);
+    assert_int_equal (store_log_renew (store, &error), STATUS_OK);
+    fixture_newest (dir, "log", ".sst", path);
+    rebuild_path_of (dir, "left", left);
+    assert_int_equal (link (path, left), 0);
+    assert_int_equal (store_turn_install (turn, 1, 101, 1, 0, 0, BYTES_LITERAL ("again"), false), STATUS_OK);
+    fixture_commit (turn);
+    store_turn_destroy (&turn);
+    store_close (&store);
+    rebuild_path_of (dir, "log/000900.sst", path);
+    assert_int_equal (rename (left, path), 0);
+    store = rebuild_open_well (dir, &recovered);
+    assert_false (store_log_rebuilt (store, &why, &whole));
+    assert_false (store_suspect (store, NULL));
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
 int main (int argc, char **argv)
 {
     if (argc >= 4 && strcmp (argv[1], "crash") == 0)
@@ -194,6 +229,7 @@ int main (int argc, char **argv)
         cmocka_unit_test (test_store_unlisted__a_block_that_nobody_needs),
         cmocka_unit_test (test_store_unlisted__a_block_that_a_compaction_meets),
         cmocka_unit_test (test_store_unlisted__an_index_that_lost_its_end),
+        cmocka_unit_test (test_store_unlisted__a_cut_from_before_a_replica_started_over),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
