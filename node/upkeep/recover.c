@@ -247,6 +247,10 @@ static bool load_tables (struct recovery *recovery, uint32_t *damaged, bool mend
         if (found->row.replica == 0)
             continue;
         found->suspect = store_suspect (core->store, NULL); /* before one that starts over marks the folder */
+        if (found->damage[0] == '\0' && !found_alone (core, found) &&
+            store_state_was_replaced (
+                core->store, shard, found->row.replica, found->row.generation, found->row.applied_index))
+            snprintf (found->damage, sizeof found->damage, "its state had been replaced, and the log has lost that");
         enum status status = STATUS_OK;
         struct store_error why;
         if (mend) /* not all of it may fit into memory, but all of it must be good */

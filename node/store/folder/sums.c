@@ -85,6 +85,17 @@ bool sums_get (
     return known;
 }
 
+bool sums_have_later (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation)
+{
+    bool found = false;
+    pthread_mutex_lock (&store->lock);
+    const struct registry_record *record = registry_find (&store->registry, shard, replica);
+    for (size_t slot = 0; record != NULL && slot < REGISTRY_SUMS; slot++)
+        found = found || (record->sums[slot].index > 0 && record->sums[slot].generation > generation);
+    pthread_mutex_unlock (&store->lock);
+    return found;
+}
+
 enum status sums_compare (struct state_sum written, struct state_sum found, struct store_error *error)
 {
     if (written.rows != found.rows)

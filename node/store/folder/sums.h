@@ -26,6 +26,9 @@ void sums_load (struct store *store); /* once the registry is filled */
 bool sums_get (
     struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, uint64_t index, struct state_sum *sum);
 
+/* Whether the file has a sum of a later generation of the replica. */
+bool sums_have_later (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation);
+
 /* ABORTED if the two differ. */
 WARN_UNUSED enum status sums_compare (struct state_sum written, struct state_sum found, struct store_error *error);
 

@@ -71,6 +71,13 @@ void store_state_announce (
         &(struct registry_sum){.generation = generation, .index = index, .sum = sum});
 }
 
+bool store_state_was_replaced (
+    struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, uint64_t applied_index)
+{
+    return applied_index > 0 && !sums_get (store, shard, replica, generation, applied_index, &(struct state_sum){0}) &&
+           sums_have_later (store, shard, replica, generation);
+}
+
 static void save_sums (struct store *store, struct store_batch *const *batches, size_t n)
 {
     for (size_t i = 0; i < n; i++) {

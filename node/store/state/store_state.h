@@ -81,6 +81,11 @@ WARN_UNUSED enum status store_state_fresh (
 
 /* ---- rot ---- */
 
+/* Whether the state has no checksum any more, because a later generation has replaced it. It is live again only if the log
+ * has lost the switch, and it may have been replaced for being wrong. For a start, before anything is written. */
+bool store_state_was_replaced (
+    struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, uint64_t applied_index);
+
 /* Reads all of one generation. DATA_LOSS when something of it is damaged; INTERNAL; RESOURCE_EXHAUSTED. error (may be NULL)
  * says why. */
 WARN_UNUSED enum status store_state_verify (

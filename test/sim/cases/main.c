@@ -175,6 +175,47 @@ static void corrupt_behind (void)
     await_health ();
 }
 
+/* ---- the log has lost the switch from a state, which may have been wrong, to a new one */
+
+/* What such a switch leaves in files/sums. */
+static void note_later_generation (struct fleet_node *node)
+{
+    const struct replica *replica = node->engine->core.replicas[1];
+    uint8_t record[40] = {0};
+    bytes_put_u32 (record, 1);
+    bytes_put_u64 (record + 4, replica->id);
+    bytes_put_u32 (record + 12, replica->generation + 2);
+    bytes_put_u64 (record + 16, replica->written + 1);
+    if (store_file_put (node->engine->core.store, "sums", bytes_of (record, sizeof record)) != STATUS_OK)
+        sim_fail ("the sums cannot be written");
+}
+
+static bool has_written_back (const struct fleet_node *node)
+{
+    return node->engine->core.replicas[1]->written > 0;
+}
+
+static bool has_new_generation (const struct fleet_node *node)
+{
+    return node->engine != NULL && node->engine->core.replicas[1]->generation > 0;
+}
+
+static void replaced_state (void)
+{
+    struct fleet_node *node = &fleet.nodes[1];
+    fleet.limits.flush_bytes = 16384;
+    found (3, 3);
+    fleet.victim = node->number;
+    os_call (fleet.clients, write_many, &(int){200});
+    await (has_written_back, node, "a write-back");
+    os_run_for (SIM_SECOND);
+    node->visit = note_later_generation;
+    os_run_for (200 * SIM_MS);
+    node_kill (node);
+    await (has_new_generation, node, "a start over");
+    await_health ();
+}
+
 /* ---- the outcome of a write to the system shard */
 
 static void *ask_outcomes (void *unused)
@@ -212,7 +253,7 @@ int main (int argc, char **argv)
         const char *name;
         void (*run) (void);
     } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
-        {"system_outcome", system_outcome}};
+        {"replaced_state", replaced_state}, {"system_outcome", system_outcome}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;
@@ -223,6 +264,7 @@ int main (int argc, char **argv)
         cases[i].run ();
         sim_exit (0);
     }
-    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|corrupt_behind|system_outcome [--trace]\n", stderr);
+    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|corrupt_behind|replaced_state|system_outcome [--trace]\n",
+        stderr);
     return 2;
 }
