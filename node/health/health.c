@@ -220,7 +220,7 @@ static void check_backup (struct health_report *report, const struct health_fact
     const struct backup_note *note = &activity->last_backup;
     uint64_t now_ms = note->ended_ms + activity->backup_age_ms;
     uint64_t scheduled_ms = note->has_every_ms ? note->every_ms + note->every_ms / 2 : 0;
-    if (activity->has_last_backup && note->has_archived_ms && now_ms > note->archived_ms + ARCHIVE_SILENT_MS)
+    if (activity->has_backup_age_ms && note->has_archived_ms && now_ms > note->archived_ms + ARCHIVE_SILENT_MS)
         add (report, (struct health_problem){.kind = HEALTH_ARCHIVE_STOPPED, .amount = now_ms - note->archived_ms});
     bool gap = note->gap;
     for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)

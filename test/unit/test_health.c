@@ -226,6 +226,9 @@ static void test_health__an_old_backup_is_a_warning (void **state)
     facts.activity.last_backup.archived_ms = 69 * HOUR_MS;
     assert_string_equal (diagnosis (), "warning archive_stopped");
     assert_string_equal (text.message, "The logs have not been archived for 3 h.");
+    facts.activity.has_backup_age_ms = false; /* for a caller who is no operator */
+    assert_string_equal (diagnosis (), "");
+    facts.activity.has_backup_age_ms = true;
     facts.activity.last_backup.archived_ms = 72 * HOUR_MS;
     facts.activity.last_backup.gap = true;
     assert_string_equal (diagnosis (), "warning archive_gap");
