@@ -48,6 +48,8 @@ enum maitre_status client_new_id (
     bool given = !maitre_id_is_zero (&options->request_id);
     struct maitre_id seed = given ? options->request_id : maitre_id_random (client);
     *id = client_id_in (&seed);
+    if (!given && method->class == METHOD_SYSTEM_WRITE) /* call.Outcome asks the system shard only for the hash 0 */
+        *id = id_make (id_time_ms (id), 0, bytes_get_u64 (id->b + 8));
     if (!place (method, request->value, id))
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, method->new_id_beside,
             "the %s of %s is missing (all zeros); give its id", method->new_id_beside, method->name);

@@ -127,6 +127,19 @@ static void test_new_id__is_on_the_right_shard_and_the_same_on_a_retry (void **s
     assert_int_equal (book (&(struct maitre_retry_state){0}), MAITRE_INVALID_ARGUMENT);
 }
 
+static void test_new_id__of_an_api_key_has_an_outcome (void **state)
+{
+    (void) state;
+    struct maitred_create_api_key_request key = {.name = "Desk", .roles = MAITRED_ROLE_OPERATOR};
+    struct maitred_outcome_reply *outcome;
+    lose_answer ();
+    assert_int_equal (maitred_auth_create_api_key (client, &key, NULL, NULL), MAITRE_DEADLINE_EXCEEDED);
+    struct maitred_outcome_request ask = {.request_id = maitre_error (client)->request_id};
+    OK (maitred_call_outcome (client, &ask, NULL, &outcome));
+    assert_int_equal (outcome->state, MAITRED_OUTCOME_STATE_APPLIED);
+    free (outcome);
+}
+
 static void test_fields__a_value_implies_its_flag (void **state)
 {
     (void) state;
@@ -443,6 +456,7 @@ int main (void)
         cmocka_unit_test_setup (test_retry__books_once_for_each_loop_and_ends_at_a_refusal, new_hotel),
         cmocka_unit_test_setup (test_retry__remembers_an_unknown_outcome_until_it_is_settled, new_hotel),
         cmocka_unit_test_setup (test_new_id__is_on_the_right_shard_and_the_same_on_a_retry, new_hotel),
+        cmocka_unit_test_setup (test_new_id__of_an_api_key_has_an_outcome, new_hotel),
         cmocka_unit_test_setup (test_fields__a_value_implies_its_flag, new_hotel),
         cmocka_unit_test_setup (test_fields__a_missing_length_or_count_is_never_silent, new_hotel),
         cmocka_unit_test_setup (test_fields__a_list_copies_its_request, new_hotel),
