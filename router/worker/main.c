@@ -318,8 +318,14 @@ static void open_client (struct worker *worker)
 static bool open_shards (struct worker *worker)
 {
     struct maitre_cluster cluster;
-    if (maitre_cluster_status (worker->client, 0, &cluster) != MAITRE_OK)
+    static uint64_t said_ms;
+    if (maitre_cluster_status (worker->client, 0, &cluster) != MAITRE_OK) {
+        if (said_ms == 0 || now_ms () - said_ms > 10000) {
+            said_ms = now_ms ();
+            worker_say ("the cluster does not answer: %s", maitre_error (worker->client)->message);
+        }
         return false;
+    }
     worker->shards = calloc (cluster.shard_count, sizeof *worker->shards);
     if (worker->shards == NULL)
         program_fail ("there is", "no memory");

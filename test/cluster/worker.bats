@@ -61,3 +61,15 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   cluster stop worker
   rm "$CLUSTER/worker.conf"
 }
+
+@test "a worker that starts while no node answers says so, and works later" {
+  printf -- '--lease 1000\n' >"$CLUSTER/worker.conf"
+  cluster stop 1
+  : >"$CLUSTER/worker.log"
+  cluster start worker
+  until_true 30 grep -q 'the cluster does not answer' "$CLUSTER/worker.log"
+  cluster start 1
+  until_true 30 grep -q 'this worker works' "$CLUSTER/worker.log"
+  cluster stop worker
+  rm "$CLUSTER/worker.conf"
+}
