@@ -70,10 +70,10 @@ static void empty (struct nemesis *run, uint32_t node)
 
 uint64_t nemesis_wipe_on (struct nemesis *run)
 {
+    const uint32_t damaging = 1U << FAMILY_BITFLIP | 1U << FAMILY_STALE | 1U << FAMILY_COPY | 1U << FAMILY_BADREAD;
     /* With other damage in the run, always its node: another one's disk may hold something that nobody has found yet. */
-    uint32_t node = (run->options.families & (1u << FAMILY_BITFLIP | 1u << FAMILY_STALE | 1u << FAMILY_COPY)) != 0
-                        ? nemesis_unlucky (run)
-                        : 1 + nemesis_draw (run, run->options.nodes);
+    uint32_t node =
+        (run->options.families & damaging) != 0 ? nemesis_unlucky (run) : 1 + nemesis_draw (run, run->options.nodes);
     if (run->chosen != 0)
         node = run->chosen;
     if (wipe.stage != WIPE_NONE || run->nodes[node].owner >= 0 || run->nodes[node].state != NODE_RUNNING ||
