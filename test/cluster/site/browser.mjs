@@ -1,6 +1,7 @@
 // What the site's tests share: people with browsers of their own, the checks of a page, and faults.
 import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after, test } from "node:test";
@@ -31,10 +32,11 @@ after (async () => (await launched)?.close ());
 /** Calls the API to prepare or verify a test, as an administrator unless a token is given. Returns the JSON. */
 export const api = async (verb, path, body, token = admin) => (await good (verb, path, { token, body })).json;
 
+const run = randomInt (1e8, 1e9); // several files share a cluster, and a busy machine reuses process ids
 let names = 0;
 
 /** A word that no other test uses, for logins, short names and search terms. */
-export const unique = prefix => `${prefix}${process.pid}x${names++}`;
+export const unique = prefix => `${prefix}${run}x${names++}`;
 
 /** A new account. Its token lasts five minutes. */
 export async function account (...roles) {
