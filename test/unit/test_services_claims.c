@@ -76,6 +76,55 @@ static void test_claims__an_old_conflict_stops_no_change_of_rate (void **state)
     assert_ok (move (&desk, &roomless, &saver, today + 2, 2));
 }
 
+static void delete_business (struct id provider)
+{
+    struct delete_provider_reply reply = {0};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_SUSPEND, &admin, &(struct suspend_request){.provider = provider}));
+    for (int i = 0; i < 100 && reply.stage != DELETION_STAGE_DONE; i++) {
+        assert_ok (
+            world_call (w, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, &admin, &(struct delete_provider_request){provider}));
+        world_reply (w, &delete_provider_reply_type, &reply);
+    }
+    assert_int_equal (reply.stage, DELETION_STAGE_DONE);
+}
+
+/* The booking of a portal's guest for the nights 3 to 5. If it loses one, the guest waits for it. */
+static struct id portal_guest (const struct id *rooms)
+{
+    const struct id listing = connect_portal (rooms, NULL);
+    (void) IMPORT (&listing, event ("x", BOOKED, 3, 6));
+    return booking_from (3);
+}
+
+static void test_claims__follow_a_booking_that_goes_with_a_deleted_business (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), annex = nights (&band, 1), guest = portal_guest (&rooms);
+    assert_ok (move (&admin, &guest, &annex, today + 3, 2));
+    delete_business (band);
+    SOLD_OUT (rooms, today + 3);
+}
+
+/* The recount runs after each step. The later bookings keep the guest's out of the last one. */
+static void test_claims__are_not_recounted_while_their_business_is_deleted (void **state)
+{
+    (void) state;
+    const struct id rooms = inn ("A"), annex = nights (&band, 1), guest = portal_guest (&rooms);
+    const struct reserve_item items[] = {world_item (&rooms, today + 3, 1, 1), world_item (&annex, today + 4, 1, 1)};
+    assert_ok (world_move (w, &admin, &guest, items, 2));
+    const struct id loft = nights (&hotel, 1), other = connect_portal (&loft, NULL);
+    struct portal_event later[40];
+    char uids[40][4];
+    for (int i = 0; i < 40; i++) {
+        snprintf (uids[i], sizeof uids[i], "%d", i);
+        later[i] = event (uids[i], BOOKED, 1 + i, 2 + i);
+    }
+    w->now_ms += 1000; /* for higher ids */
+    (void) import (&other, later, 40);
+    delete_business (hotel);
+    assert_int_equal (world_reservation (w, &guest).items_count, 1);
+}
+
 static void test_claims__a_block_outlasts_what_it_covered (void **state)
 {
     (void) state;
@@ -379,6 +428,8 @@ int main (void)
         TEST (test_claims__the_guest_of_a_suite_keeps_a_room),
         TEST (test_claims__each_tentative_event_keeps_a_room),
         TEST (test_claims__a_let_house_closes_the_export_of_every_rate),
+        TEST (test_claims__follow_a_booking_that_goes_with_a_deleted_business),
+        TEST (test_claims__are_not_recounted_while_their_business_is_deleted),
         TEST (test_claims__a_block_outlasts_what_it_covered),
         TEST (test_claims__an_old_conflict_stops_no_change_of_rate),
         TEST (test_claims__a_closed_house_stays_closed_beside_a_portals_guest),

@@ -372,8 +372,8 @@ void business_delete_apply (struct service_call *call)
         service_refuse (call, STATUS_FAILED_PRECONDITION, "IN_USE", problem, NULL);
         return;
     }
-    /* No portal or waiting list gets what a shared reservation has given up. */
-    call->freed->count = call->freed->portal_bookings_count = 0;
+    /* No portal or waiting list gets what a shared reservation has given up, but its own calendar follows it. */
+    call->freed->count = 0;
     call->freed->set_up = (struct id){{0}};
     call->has_room = false;
     deletion.position = key_of (&position);

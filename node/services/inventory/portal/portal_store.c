@@ -1,6 +1,7 @@
 /* The stored rows of calendars, and what their handlers share. */
 #include "node/services/inventory/portal/portal.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/trial/draft.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/resource.h"
@@ -152,7 +153,9 @@ static void recount_calendar (struct service_call *call, struct recount *recount
             recount_drift (recount, "a calendar names a reservation that does not exist", id);
     }
     struct portal portal;
-    if (calendar.has_offer && portal_open (call, &calendar, &portal) && !portal_claims_are_current (&portal))
+    /* A deletion takes shared bookings away from the calendar, whose offer is no longer on sale by then. */
+    if (calendar.has_offer && !deleted_has (call->state, id) && portal_open (call, &calendar, &portal) &&
+        !portal_claims_are_current (&portal))
         recount_drift (recount, "the claims of a calendar differ from its stays", id);
     if (conflicts != calendar.conflicts)
         recount_drift (recount, "a calendar has another number of conflicts than its stays", id);
