@@ -172,8 +172,9 @@ struct core {
     uint64_t disk_checked_ms;     /* 0: to be looked at at once */
     uint64_t room_bytes;          /* that the disk takes before writes are refused */
     bool hints_changed;
-    bool leaders_changed; /* some call may wait for who leads no more */
-    enum node_exit exit;  /* not OK: this node must stop, and why */
+    bool leaders_changed;    /* some call may wait for who leads no more */
+    enum node_exit exit;     /* not OK: this node must stop, and why */
+    const char *exit_reason; /* for the last line of the log, or NULL */
 
     /* the log */
     struct writer writer;

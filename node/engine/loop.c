@@ -281,7 +281,10 @@ enum node_exit engine_run (struct engine *engine)
     failpoint_pass (FAILPOINT_DRAIN_OVER);
     if (core->exit == NODE_EXIT_OK) /* nobody listens to an impostor */
         say_goodbye (engine);
-    event_log (EVENT_LOG_INFO, "node stops");
+    if (core->exit_reason != NULL) /* other lines may have come after the error */
+        event_log (EVENT_LOG_INFO, "node stops", event_log_text ("reason", core->exit_reason));
+    else
+        event_log (EVENT_LOG_INFO, "node stops");
     bool again = core->exit == NODE_EXIT_OK && core->renewed && atomic_load (&engine->stop_requests) == 0;
     return again ? NODE_EXIT_AGAIN : core->exit;
 }

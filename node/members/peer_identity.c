@@ -227,6 +227,7 @@ void peer_identity_notice (struct membership *membership, uint32_t node, struct 
             "again, join with a new invitation (maitre node invite)",
             event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data));
         core->exit = NODE_EXIT_FOLDER;
+        core->exit_reason = "it was removed from the cluster";
     }
     if (core->exit != NODE_EXIT_OK || !is_denied (membership))
         return;
@@ -239,4 +240,5 @@ void peer_identity_notice (struct membership *membership, uint32_t node, struct 
         event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data),
         event_log_id ("known", &notice.known), event_log_id ("here", own));
     core->exit = NODE_EXIT_FOLDER;
+    core->exit_reason = "its data folder was emptied, exchanged, replaced or removed";
 }

@@ -83,6 +83,7 @@ static void stop (struct core *core)
     if (store_suspect_set (core->store, "a copy of this folder was in use at the same time") != STATUS_OK)
         node_halt ("the suspect mark cannot be written");
     core->exit = NODE_EXIT_FOLDER;
+    core->exit_reason = "another node runs with the same identity";
 }
 
 void twin_doubt (struct core *core, uint64_t life)
