@@ -145,6 +145,8 @@ says() {
   same "$report" "$(call report occupancy --provider=havel havel "$(on 0)" "$(on 0)")"
   same "$report" "$(call report occupancy --first-day "$(on 0)" havel "$(on 0)" "$(on 0)")"
   same "$report" "$(call report occupancy havel --first-day "$(on 0)" "$(on 0)")"
+  same "$report" "$(call report occupancy havel "$(on 0)" --first-day "$(on 0)")"
+  same 1 "$(ask 'days.#' catalog days Bowls "$(on 0)" --first-day "$(on 0)")"
   says 'Eve' reserve get Eve --reservation Eve
   maitre groups add havel members "$(user_token una >/dev/null && echo una)" --provider havel
   says 'una' groups list havel --provider havel

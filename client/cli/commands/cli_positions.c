@@ -91,15 +91,15 @@ static struct demand count_open (const struct cli *cli, const struct codec_type 
 }
 
 /* Whether the word at `at` repeats the option, which gives the argument in its position. Two arguments can also have
- * the same value, as in "--first-day DAY DAY". That is assumed if a later argument needs the word, or if one can take
- * it and it follows the option. Only a text can take the name of a business or another object. */
+ * the same value, as in "DAY --first-day DAY". That is assumed if a later argument needs the word, or can take it. The
+ * name of a business or another object can be taken only by a text, and only if it follows the option. */
 static bool is_repetition (const struct cli *cli, const struct codec_type *type, int at,
     const struct codec_field *field, struct given given, const char *later_arguments)
 {
     struct demand open = count_open (cli, type, later_arguments);
     int words = count_words_from (cli, type, at);
     return strcmp (given.value, cli->argv[at]) == 0 && words > open.words_min &&
-           (words > open.words_max || at < given.at || (field->kind == CODEC_ID && !open.begins_with_text));
+           (words > open.words_max || (field->kind == CODEC_ID && (at < given.at || !open.begins_with_text)));
 }
 
 enum cli_position cli_positions_word (const struct cli *cli, const struct codec_type *type, int at,
