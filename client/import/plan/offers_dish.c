@@ -45,6 +45,12 @@ static bool states_allergens (const struct offer *offer)
     return false;
 }
 
+/* Any text with a colon has the form of an option, also "Note: contains nuts". */
+static bool is_no_choice (const struct offer_option *option)
+{
+    return option->choices_count == 1 && option->least > 0;
+}
+
 /* "Size: Small, Large 3.00". A price in another form would end up in the name of a free choice, so it is not read. */
 static bool read_named_options (struct job *job, struct offers_entry *entry, const char *text)
 {
@@ -69,6 +75,13 @@ static bool read_named_options (struct job *job, struct offers_entry *entry, con
         if (json_value_to (&offer_option_type, option, &arena, &options[i], &error) != STATUS_OK)
             return false;
     }
+    for (size_t i = 0; i < count && text[0] != '['; i++)
+        if (is_no_choice (&options[i])) {
+            report_warn (job, entry->row,
+                "An option has only one choice, which every customer must pick. If the text is a remark, move it to "
+                "the description.");
+            break;
+        }
     entry->want.has_options = true;
     entry->want.options = options;
     entry->want.options_count = count;

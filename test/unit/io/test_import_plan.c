@@ -227,6 +227,16 @@ static void test_import_plan__choices_with_prices_become_options (void **state)
     assert_null (note_with ("cannot be read"));
 }
 
+static void test_import_plan__a_remark_that_reads_as_an_option_is_pointed_out (void **state)
+{
+    (void) state;
+    assert_string_equal (with_options ("Note: contains nuts"), "400|Note: contains nuts|Hot");
+    assert_non_null (note_with ("only one choice"));
+    assert_string_equal (
+        with_options ("Side: Rice, Bread; Extra 0-1: Egg"), "400|Side: Rice, Bread; Extra 0-1: Egg|Hot");
+    assert_null (note_with ("only one choice"));
+}
+
 static void test_import_plan__unreadable_options_stay_in_the_description (void **state)
 {
     (void) state;
@@ -467,6 +477,7 @@ int main (void)
         cmocka_unit_test_teardown (test_import_plan__known_offers_settle_the_column_of_names, release),
         cmocka_unit_test_teardown (test_import_plan__available_rooms_are_only_free_today, release),
         cmocka_unit_test_teardown (test_import_plan__choices_with_prices_become_options, release),
+        cmocka_unit_test_teardown (test_import_plan__a_remark_that_reads_as_an_option_is_pointed_out, release),
         cmocka_unit_test_teardown (test_import_plan__unreadable_options_stay_in_the_description, release),
         cmocka_unit_test_teardown (test_import_plan__portions_are_added_to_the_description_once, release),
         cmocka_unit_test_teardown (test_import_plan__ignored_prices_get_a_note, release),
