@@ -116,10 +116,17 @@ static bool has_retired_key (const struct fleet_node *copy)
            strcmp (copy->engine->core.config.keys.public_text, original->engine->core.config.keys.public_text) != 0;
 }
 
+/* The others send only to a node's listed address. A copy elsewhere hears of its original, but not once that was removed. */
+static bool must_stop (const struct fleet_node *copy)
+{
+    return copy->number != 0 && !copy->retired && !has_retired_key (copy) &&
+           placement_member_state (history_placement (), copy->number) != STANDING_LEFT;
+}
+
 const char *health_obstacle (uint64_t lag)
 {
     const char *obstacle = NULL;
-    if (fleet.nodes[0].number != 0 && !fleet.nodes[0].retired && !has_retired_key (&fleet.nodes[0]))
+    if (must_stop (&fleet.nodes[0]))
         return "a copy of a node has not stopped";
     FOR_EACH_NODE (node)
         if ((obstacle = node_obstacle (node)) != NULL)
