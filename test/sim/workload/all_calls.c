@@ -215,6 +215,11 @@ static void populate (struct sim_client *client)
     blocking_client = client;
     os_sleep (2 * SIM_SECOND);
     world->now_ms = os_true_wall_ms ();
+    world->first_rules = RULES_NEWEST;
+    for (uint32_t shard = 1; shard <= CALLS_SHARDS; shard++) {
+        const uint64_t rules = services_rules (history_state (shard));
+        world->first_rules = rules < world->first_rules ? rules : world->first_rules;
+    }
     calls_populate (world);
     world->weights_sum = 0;
     for (size_t i = 0; i < METHOD_COUNT; i++) { /* a node has more to do for rare calls than for bookings */
