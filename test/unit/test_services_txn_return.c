@@ -117,6 +117,24 @@ static void test_txn_return__a_part_that_returns_to_a_hold_has_no_old_offer (voi
     assert_int_equal (world_reservation (o, &part).answers_count, 0);
 }
 
+static void test_txn_return__a_provider_that_returns_to_a_booking_has_no_old_offer (void **state)
+{
+    (void) state;
+    struct id part;
+    struct reserve_item items[2];
+    set_approval (true);
+    const struct id id = ask_to_pay_later (items, &part);
+    assert_int_equal (offer_price (o, &part), STATUS_OK);
+    tell (o, w);
+    drop_part (&id);
+    tell (w, o);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &id), STATUS_OK);
+    assert_int_equal (world_reservation (w, &id).answers_count, 1);
+    set_approval (false);
+    move_apart (&id, items, 2, 3);
+    assert_int_equal (world_reservation (w, &id).answers_count, 0);
+}
+
 /* The hall offers another price, is dropped and taken again, which leaves a hold that any payment books. */
 static void test_txn_return__a_payment_to_a_part_without_a_deposit_books_the_hold (void **state)
 {
@@ -139,6 +157,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (a_part_that_returns_forgets_a_withdrawal_that_is_over),
         TEST (a_part_that_returns_to_a_hold_has_no_old_offer),
+        TEST (a_provider_that_returns_to_a_booking_has_no_old_offer),
         TEST (a_payment_to_a_part_without_a_deposit_books_the_hold),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

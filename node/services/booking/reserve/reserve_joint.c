@@ -293,12 +293,10 @@ void joint_forget_answers (struct service_call *call, const struct reservation *
         return;
     const struct provider_answer *all = old->answers, *end = all + old->answers_count;
     const struct joint_providers were = joint_providers (call, old), are = joint_providers (call, moved);
-    const bool is_hold = old->state == RESERVE_STATE_HELD;
     moved->answers = service_alloc (call, old->answers_count * sizeof *moved->answers);
     moved->answers_count = 0;
     for (const struct provider_answer *answer = all; answer < end; answer++) {
-        const bool lapses =
-            answer->kind == ANSWER_KIND_WITHDREW || (is_hold && !has_provider (were, &answer->provider));
+        const bool lapses = answer->kind == ANSWER_KIND_WITHDREW || !has_provider (were, &answer->provider);
         if (!lapses || !has_provider (are, &answer->provider))
             moved->answers[moved->answers_count++] = *answer;
     }

@@ -61,7 +61,7 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     }
     struct reservation before = part;
     before.items = present.items;
-    before.items_count = has_units ? present.items_count : 0;
+    before.items_count = present.items_count;
     joint_forget_answers (call, &before, &part);
     part.has_alone = part.alone = news->alone;
     if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */

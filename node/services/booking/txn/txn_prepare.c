@@ -8,6 +8,7 @@
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_reinstate.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/units/load.h"
@@ -124,6 +125,11 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         prepared->lender = call->approved->reservation;
     prepared->part.items = (struct reserve_item *) basket->items;
     prepared->part.items_count = request->items_count;
+    if (request->returns) {
+        struct reservation absent = prepared->part;
+        absent.items_count = 0;
+        joint_forget_answers (call, &absent, &prepared->part);
+    }
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
     if (!request->has_present)
         reserve_bill_put (basket->bill, &prepared->part);
