@@ -14,6 +14,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/photo/photo.h"
+#include "node/services/inventory/portal/portal.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/messaging/work/work.h"
@@ -372,8 +373,10 @@ void business_delete_apply (struct service_call *call)
         service_refuse (call, STATUS_FAILED_PRECONDITION, "IN_USE", problem, NULL);
         return;
     }
-    /* No portal or waiting list gets what a shared reservation has given up, but its own calendar follows it. */
-    call->freed->count = 0;
+    for (size_t i = 0; i < call->freed->portal_bookings_count; i++)
+        portal_claim_lacking (call, &call->freed->portal_bookings[i]);
+    /* No portal or waiting list gets what a shared reservation has given up. */
+    call->freed->count = call->freed->portal_bookings_count = 0;
     call->freed->set_up = (struct id){{0}};
     call->has_room = false;
     deletion.position = key_of (&position);

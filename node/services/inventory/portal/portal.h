@@ -179,6 +179,8 @@ void portal_times_follow (struct service_call *call, const struct id *calendar, 
 
 /* At the end of an entry: claims what a portal's booking has given up, and has calendars fetched whose stays may fit now. */
 service_apply portal_claim_freed;
+/* Claims the nights that a waiting guest's booking has lost. The calendar's stays follow at its next fetch. */
+void portal_claim_lacking (struct service_call *call, const struct id *booking);
 
 /* units.Unblock, which also lifts a portal's block of the unit until the next fetch. */
 service_apply portal_unblock_apply;

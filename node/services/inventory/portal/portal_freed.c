@@ -99,6 +99,19 @@ static void follow_booking (struct service_call *call, const struct id *id)
     portal_store (&portal);
 }
 
+void portal_claim_lacking (struct service_call *call, const struct id *booking)
+{
+    const size_t mark = call->arena->used;
+    struct reservation changed;
+    struct calendar calendar;
+    struct portal portal;
+    if (reserve_load (call, booking, &changed) && changed.has_calendar &&
+        portal_load (call, &changed.calendar, &calendar) && portal_open (call, &calendar, &portal) &&
+        portal.import.converted)
+        (void) portal_claims_follow (&portal);
+    call->arena->used = mark;
+}
+
 /* In another zone, the times in a feed are other instants, or fall on other days. */
 static void fetch_again (struct service_call *call, const struct id *provider)
 {
