@@ -227,6 +227,15 @@ says() {
   maitre cluster reconcile
 }
 
+@test "a refusal names the bookings in the way, also as JSON" {
+  business sports_club Dahme
+  sell sport Tennis
+  maitre units add Tennis A
+  maitre reserve create "Tennis:$(on 0) 10:00" --for Ida
+  run maitre catalog adjust Tennis "$(on 0) 10:00" --capacity 0 --json
+  matches '*(Ida)' "$(jq -r .error.refusal.bookings <<<"$output")"
+}
+
 @test "the plan shows the courts that a class or a closure takes" {
   business sports_club Panke
   sell sport Tennis

@@ -129,11 +129,11 @@ static void print_details (
         fprintf (stderr, "  its version is now: %llu\n", (unsigned long long) refusal->version);
 }
 
-/* Adds the amounts of NOT_PAID and PRICE_CHANGED, which struct maitre_refusal does not have, to an error object. */
-static void add_amounts (json_t *error, const struct maitre_reply *reply)
+/* Adds the amounts and bookings of a refusal, which struct maitre_refusal does not have, to an error object. */
+static void add_details (json_t *error, const struct maitre_reply *reply)
 {
     static const char *const names[] = {
-        "due_minor", "total_minor", "fee_minor", "currency", "provider", "about", "provider_due_minor"};
+        "due_minor", "total_minor", "fee_minor", "currency", "provider", "about", "provider_due_minor", "bookings"};
     struct refusal refusal = {0};
     if (reply == NULL || reply->body.len == 0 ||
         codec_decode (&refusal_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, NULL, &refusal,
@@ -168,7 +168,7 @@ int show_failure (
         json_t *refusal = json_object_get (json_object_get (object, "error"), "refusal");
         if (next_free != NULL)
             json_object_set_new (refusal, "next_free", json_integer (next));
-        add_amounts (json_object_get (object, "error"), reply);
+        add_details (json_object_get (object, "error"), reply);
         cli_print_json (object);
         return cli_exit_of (error.status, error.maybe_applied);
     }
