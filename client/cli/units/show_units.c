@@ -136,6 +136,6 @@ bool show_units (struct directory *directory, const struct method *method, const
         return false;
     }
     if (number_at (reply, "moved") > 0)
-        printf ("  other stays that got another unit: %lld\n", number_at (reply, "moved"));
+        printf ("  other stays that lost or changed their unit: %lld\n", number_at (reply, "moved"));
     return true;
 }
