@@ -232,8 +232,8 @@ says() {
   sell sport Tennis
   maitre units add Tennis A
   maitre reserve create "Tennis:$(on 0) 10:00" --for Ida
-  run maitre catalog adjust Tennis "$(on 0) 10:00" --capacity 0 --json
-  matches '*(Ida)' "$(jq -r .error.refusal.bookings <<<"$output")"
+  run -4 maitre units remove A --json
+  matches '*Ida*' "$(jq -r .error.refusal.bookings <<<"$output")"
 }
 
 @test "the plan shows the courts that a class or a closure takes" {
