@@ -55,7 +55,7 @@ static void add_receipt (struct sums *sums, const struct receipt *receipt, bool 
     for (size_t i = 0; i < receipt->lines_count && sums->old_receipts == 0; i++) {
         struct sum *line = sum_of (sums, receipt->lines[i].name, receipt->lines[i].tax_rate);
         line->paid += sign * (int64_t) receipt->lines[i].amount_minor;
-        if (line->paid < 0 && !is_copied)
+        if (line->paid < 0 && receipt->refund && !is_copied)
             calls_fail ("a credit note lists something that was on no receipt", &receipt->about);
     }
 }
