@@ -167,6 +167,7 @@ struct raft {
     bool reads_on_follower;     /* one of the reads of the next round is for a follower */
     uint64_t reads_commit_sent; /* the commit index when such a round last went to all followers */
     uint64_t round;
+    uint64_t round_retried; /* the last one that a regular heartbeat took to everybody */
 
     uint64_t anomalies;
 };

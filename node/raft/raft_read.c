@@ -86,12 +86,15 @@ static bool answers (const struct raft *raft, const struct raft_peer *peer)
            raft->now_ms < peer->heard_ms + 2 * (uint64_t) (peer->pulses ? RAFT_PULSE_MS : raft->options.heartbeat_ms);
 }
 
-/* Who stays silent is made good by the next heartbeat, which asks everybody. */
+/* Who stays silent is made good by the next heartbeat, which asks everybody. Who is behind the others with its answer
+ * to that one is not asked. */
 static bool choose (const struct raft *raft, bool asked[RAFT_MEMBERS_MAX])
 {
     bool candidates[RAFT_MEMBERS_MAX] = {false};
+    const uint64_t confirmed = raft_read_confirmed (raft),
+                   due = confirmed < raft->round_retried ? confirmed : raft->round_retried;
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        candidates[i] = (int) i != raft->self && answers (raft, &raft->peers[i]);
+        candidates[i] = (int) i != raft->self && answers (raft, &raft->peers[i]) && raft->peers[i].round_acked >= due;
     (void) raft_standby_keep_quick (raft, candidates);
     return raft_quorum_choose (raft, candidates, asked);
 }
@@ -139,7 +142,8 @@ uint64_t raft_read_retry (struct raft *raft)
         return 0;
     if (PLANTED (R5_ROUND_ID_REUSED) && raft->reads_assigned > 0)
         return raft->round;
-    return ++raft->round; /* a repeated id could be answered by a message from before (R5) */
+    raft->round_retried = ++raft->round; /* a repeated id could be answered by a message from before (R5) */
+    return raft->round;
 }
 
 void raft_read_refuse_all (struct raft *raft, struct raft_effects *effects)

@@ -72,6 +72,33 @@ static void test_raft_read__asks_who_answers (void **state)
     rig_close (&rig);
 }
 
+/* After a lost packet, a connection stalls for longer than a heartbeat. Only the first read waits for it. */
+static void test_raft_read__does_not_ask_who_missed_a_retry (void **state)
+{
+    (void) state;
+    struct rig rig;
+    rig_open (&rig, 3);
+    rig_lead (&rig);
+    ask (&rig, 1);
+    rig_turn (&rig);
+    assert_non_null (rig_now (&rig, RAFT_HEARTBEAT, 2));
+    rig_reset (&rig);
+    rig_tick (&rig, 50);
+    const uint64_t retry = rig_now (&rig, RAFT_HEARTBEAT, 3)->round;
+    answer_round (&rig, 3, retry);
+    ask (&rig, 2);
+    rig_reset (&rig);
+    rig_turn (&rig);
+    assert_null (rig_now (&rig, RAFT_HEARTBEAT, 2));
+    answer_round (&rig, 3, rig_now (&rig, RAFT_HEARTBEAT, 3)->round);
+    answer_round (&rig, 2, retry);
+    ask (&rig, 3);
+    rig_reset (&rig);
+    rig_turn (&rig);
+    assert_non_null (rig_now (&rig, RAFT_HEARTBEAT, 2));
+    rig_close (&rig);
+}
+
 /* The index is that of the moment before the round, even when more commits meanwhile. */
 static void test_raft_read__notes_the_commit_index_before_the_round (void **state)
 {
@@ -322,6 +349,7 @@ int main (void)
         cmocka_unit_test (test_raft_read__two_logs_without_later_entries_show_that_a_follower_is_current),
         cmocka_unit_test (test_raft_read__waits_for_a_round_of_the_quorum),
         cmocka_unit_test (test_raft_read__asks_who_answers),
+        cmocka_unit_test (test_raft_read__does_not_ask_who_missed_a_retry),
         cmocka_unit_test (test_raft_read__notes_the_commit_index_before_the_round),
         cmocka_unit_test (test_raft_read__waits_for_the_no_op),
         cmocka_unit_test (test_raft_read__retries_under_a_new_id),
