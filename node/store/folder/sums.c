@@ -1,5 +1,6 @@
 #include "node/store/folder/sums.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -34,7 +35,7 @@ static void write_record (uint8_t *out, const struct registry_record *record, co
     bytes_put_u64 (out + 32, sum->sum.hash);
 }
 
-void sums_save (struct store *store)
+enum status sums_save (struct store *store, struct store_error *error)
 {
     pthread_mutex_lock (&store->lock);
     size_t len = 0;
@@ -49,9 +50,14 @@ void sums_save (struct store *store)
         }
     }
     pthread_mutex_unlock (&store->lock);
-    enum status status = content == NULL ? STATUS_OK : store_file_put (store, FILE_NAME, bytes_of (content, len));
-    (void) status; /* the file then has the sums of other applied indexes, which say nothing about the new state */
+    if (content == NULL)
+        return store_fail (error, STATUS_RESOURCE_EXHAUSTED, "out of memory");
+    enum status status = store_file_put (store, FILE_NAME, bytes_of (content, len));
+    const bool is_full = errno == ENOSPC || errno == EDQUOT;
+    if (status != STATUS_OK)
+        status = store_refused (error, "files/" FILE_NAME " cannot be written");
     free (content);
+    return status != STATUS_OK && is_full ? STATUS_RESOURCE_EXHAUSTED : status;
 }
 
 void sums_load (struct store *store)

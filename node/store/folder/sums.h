@@ -19,7 +19,8 @@
 void sums_set (
     struct store *store, uint32_t shard, uint64_t replica, uint64_t live_index, const struct registry_sum *next);
 
-void sums_save (struct store *store);
+/* After a failure the state must not be written. RESOURCE_EXHAUSTED: there is no room. */
+WARN_UNUSED enum status sums_save (struct store *store, struct store_error *error);
 void sums_load (struct store *store); /* once the registry is filled */
 
 /* False if the sum at that applied index is not known. */

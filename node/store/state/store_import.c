@@ -115,8 +115,9 @@ enum status store_import_finish (struct store_import *import, uint32_t *generati
         return store_fail (error, STATUS_FAILED_PRECONDITION, "chunk %u has not come yet", import->next);
     store_state_announce (
         import->store, import->shard, import->replica, import->generation, import->index, import->sum);
-    sums_save (import->store);
-    enum status status = sst_ingest (&import->sst, error);
+    enum status status = sums_save (import->store, error);
+    if (status == STATUS_OK)
+        status = sst_ingest (&import->sst, error);
     import->finished = true;
     *generation = import->generation;
     return status;

@@ -78,7 +78,8 @@ bool store_state_was_replaced (
            sums_have_later (store, shard, replica, generation);
 }
 
-static void save_sums (struct store *store, struct store_batch *const *batches, size_t n)
+static enum status save_sums (
+    struct store *store, struct store_batch *const *batches, size_t n, struct store_error *error)
 {
     for (size_t i = 0; i < n; i++) {
         const struct store_batch *batch = batches[i];
@@ -89,7 +90,7 @@ static void save_sums (struct store *store, struct store_batch *const *batches, 
         if (store_batch_sum (batch, &sum) && generation >= live_generation (store, shard, replica))
             store_state_announce (store, shard, replica, generation, store_batch_applied_index (batch), sum);
     }
-    sums_save (store);
+    return sums_save (store, error);
 }
 
 static void note_ends (struct store *store, struct store_batch *const *batches, size_t n)
@@ -134,10 +135,10 @@ enum status store_state_write_paced (struct store *store, struct store_batch *co
         if (status == STATUS_OK)
             status = write_batch (&sst, ordered[i], error);
     }
-    if (status == STATUS_OK) {
-        save_sums (store, ordered, n);
+    if (status == STATUS_OK)
+        status = save_sums (store, ordered, n, error);
+    if (status == STATUS_OK)
         status = sst_ingest (&sst, error);
-    }
     if (status == STATUS_OK)
         note_ends (store, ordered, n);
     sst_close (&sst);

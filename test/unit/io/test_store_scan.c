@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <sys/syscall.h>
 
+#include "node/failpoint/failpoint.h"
 #include "node/store/folder/sums.h"
 #include "node/store/state/state_internal.h"
 #include "node/store/table/table.h"
@@ -343,7 +344,38 @@ static void test_store_scan__a_crash_before_a_write_back_leaves_the_sum_of_the_l
     change_row (store, "row000100", "wrong");
     for (uint64_t index = 2; index <= 4; index++) {
         store_state_announce (store, SHARD, REPLICA, 0, index, (struct state_sum){.rows = index});
-        sums_save (store);
+        assert_int_equal (sums_save (store, &(struct store_error){0}), STATUS_OK);
+        store_close (&store);
+        store = fixture_open (dir, &recovered);
+        assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
+    }
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
+/* After a start, a state without a sum is taken to be right. */
+static void test_store_scan__no_state_is_written_without_its_sum (void **state)
+{
+    (void) state;
+    static const struct {
+        const char *setting;
+        enum status status;
+    } faults[] = {{"file.sync.before=error:EIO,once", STATUS_INTERNAL},
+        {"file.write.before=error:ENOSPC,once", STATUS_RESOURCE_EXHAUSTED}};
+    char dir[FIXTURE_PATH_MAX], why[FAILPOINT_ERROR_BYTES];
+    struct fixture_recovered recovered = {0};
+    struct store_error error = {0};
+    size_t rows;
+    fixture_dir (dir);
+    struct store *store = fill (dir, &recovered);
+    change_row (store, "row000100", "wrong");
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        struct store_batch *batch = store_batch_new (SHARD, REPLICA, 0, 2, 1);
+        store_batch_set_sum (batch, (struct state_sum){.rows = ROWS});
+        assert_int_equal (failpoint_allow (faults[i].setting, why), STATUS_OK);
+        assert_int_equal (store_state_write (store, &batch, 1, &error), faults[i].status);
+        store_batch_destroy (&batch);
         store_close (&store);
         store = fixture_open (dir, &recovered);
         assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
@@ -508,6 +540,7 @@ int main (void)
         cmocka_unit_test (test_store_scan__a_changed_row_is_never_exported_even_after_it_was_replaced),
         cmocka_unit_test (test_store_scan__a_row_that_changes_on_its_way_to_the_disk_is_not_written),
         cmocka_unit_test (test_store_scan__a_crash_before_a_write_back_leaves_the_sum_of_the_live_state),
+        cmocka_unit_test (test_store_scan__no_state_is_written_without_its_sum),
         cmocka_unit_test (test_store_scan__what_an_older_version_wrote_is_not_counted),
         cmocka_unit_test (test_store_scan__the_number_of_a_deleted_generation_is_not_given_again),
         cmocka_unit_test (test_store_scan__what_an_older_version_deleted_stays_deleted),
