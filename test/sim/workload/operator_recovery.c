@@ -233,11 +233,23 @@ static void check_cursors (
         expect_refusal (client, "a cursor beyond what survived", "CURSOR_AHEAD");
 }
 
+/* Later calls name their node. A new handle needs up to five seconds to find one that has moved. */
+static void await_connections (struct sim_client *client)
+{
+    uint32_t running = 0, connected = 0;
+    FOR_EACH_NODE (node)
+        running += node->engine != NULL;
+    for (const uint64_t until_us = simulation.now_us + 6 * SIM_SECOND;
+         maitre_nodes (client->handle, &connected) > 0 && connected < running && simulation.now_us < until_us;)
+        maitre_process (client->handle, 100);
+}
+
 void operator_recover (struct sim_client *client)
 {
     history_on_commit = NULL; /* what the other clients know to be true ends here */
     history_on_followed = NULL;
     probe_found (client);
+    await_connections (client);
     const struct cursor early = book_some (client);
     const struct id kept = probe_last_booking (SHARD);
     os_sleep (SIM_SECOND);
