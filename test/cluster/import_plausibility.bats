@@ -338,3 +338,13 @@ hotel() {
   [[ $(at_terminal reserve --yes) != *'Leave out'* ]]
   matches '*Do it*done*' "$(script -qec "'$MAITRED_BIN/maitre' reserve import file.csv" /dev/null <<<$'y\ny')"
 }
+
+@test "a stay that is older than the rooms is pointed out" {
+  business hotel
+  maitre catalog put-offer "$MAITRE_PROVIDER" room Twin --price "EUR 100.00" --capacity 1 --bucket-kind night \
+    --first-bucket "$(day -60)" --last-bucket "$(day 60)" >/dev/null
+  maitre reserve create "Twin:$(day 20):1" --for Cy >/dev/null # rooms of an unused offer also serve its past
+  maitre units add Twin 101 >/dev/null
+  rows Guest,Room,Arrival,Nights,Status "Al,101,$(day -30),2,Checked out" "Bo,101,$(day 5),2,Confirmed"
+  matches '*Note, line 2: The stay had ended before the rooms*done' "$(maitre reserve import file.csv --yes)"
+}

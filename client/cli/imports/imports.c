@@ -291,7 +291,10 @@ static int converse (struct session *session, json_t **report)
     if (!has (*report, "changes") || (!session->yes && !is_confirmed (session)))
         return exit_code_of (session, *report);
     json_t *foreseen = json_incref (json_object_get (*report, "unfit"));
+    const size_t notes_shown = json_array_size (json_object_get (*report, "notes"));
     code = run (session, true, report);
+    if (code == CLI_OK)
+        imports_show_notes (*report, notes_shown);
     if (code == CLI_OK && !json_equal (foreseen, json_object_get (*report, "unfit")))
         imports_show_faults (*report, "unfit", session->path);
     json_decref (foreseen);

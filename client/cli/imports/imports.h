@@ -16,6 +16,8 @@ int imports_bookings (struct cli *cli);
 void imports_show_columns (const json_t *report);
 /* The changes, at most `most` of them, the notes, and the sums. */
 void imports_show_preview (const json_t *report, size_t most);
+/* The notes from that position on. Those that arise in writing follow those of the preview. */
+void imports_show_notes (const json_t *report, size_t first);
 /* On standard error: the "problems" or the rows that are "unfit". */
 void imports_show_faults (const json_t *report, const char *list, const char *path);
 /* Numbers the choices for a person at a terminal; otherwise it shows the option for each, on standard error. */

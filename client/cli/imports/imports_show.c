@@ -124,12 +124,11 @@ void imports_show_columns (const json_t *report)
         show_suggestions (report);
 }
 
-static void show_remarks (const json_t *report, const char *list, const char *title)
+static void show_remarks (const json_t *report, const char *list, const char *title, size_t first)
 {
-    size_t index;
-    json_t *entry;
-    json_array_foreach (json_object_get (report, list), index, entry)
-    {
+    const json_t *entries = json_object_get (report, list);
+    for (size_t i = first; i < json_array_size (entries); i++) {
+        const json_t *entry = json_array_get (entries, i);
         struct text_pieces pieces;
         char *lines = name_lines (entry);
         fprintf (
@@ -140,6 +139,11 @@ static void show_remarks (const json_t *report, const char *list, const char *ti
         free (text);
         free (lines);
     }
+}
+
+void imports_show_notes (const json_t *report, size_t first)
+{
+    show_remarks (report, "notes", "Note", first);
 }
 
 void imports_show_preview (const json_t *report, size_t most)
@@ -158,8 +162,8 @@ void imports_show_preview (const json_t *report, size_t most)
     print_grid (&grid, stdout);
     if (count > most)
         printf ("  and %zu more, which --json lists\n", count - most);
-    show_remarks (report, "skipped", "Left out");
-    show_remarks (report, "notes", "Note");
+    show_remarks (report, "skipped", "Left out", 0);
+    show_remarks (report, "notes", "Note", 0);
     printf ("%lld new, %lld to change, %lld as they are", number_at (report, "new"), number_at (report, "changed"),
         number_at (report, "same"));
     if (count_lines (report, "unfit") > 0)

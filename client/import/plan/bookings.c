@@ -201,6 +201,8 @@ static void step_reply (void *user, size_t index, const struct maitre_reply *rep
     bool fine =
         reply->status == MAITRE_OK || strcmp (reply->reason, "EXISTS") == 0 || strcmp (reply->reason, "NO_STAY") == 0;
     *flags[writing->step] = false;
+    if (writing->step == STEP_ASSIGN && strcmp (reply->reason, "NO_STAY") == 0)
+        report_add (job, "notes", booking->row, "The stay had ended before the rooms were added, so it has no room.");
     if (!fine && writing->step == STEP_CREATE) {
         bookings_refuse (job, booking, reply->message);
         return;

@@ -95,6 +95,7 @@ function Done({ report, contents }: { report: Report; contents: Contents }) {
         tone="warning"
         remarks={[...report.unfit, ...report.problems]}
       />
+      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
     </section>
   );
 }
@@ -144,7 +145,8 @@ export default function Import() {
     const stopped = !result.applied && result.changes.length + result.questions.length > 0;
     setReport(stopped ? result : undefined);
     setUpload(stopped ? what : undefined);
-    setDone(stopped ? undefined : result);
+    const notes = result.notes.slice(report?.notes.length); // those that the preview has not shown
+    setDone(stopped ? undefined : { ...result, notes });
   }
 
   const offers =
