@@ -443,6 +443,16 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   same '' "$(maitre catalog import file.csv --currency EUR --json | jq -r '.columns[].suggestion // empty')"
 }
 
+@test "the apostrophe that guards a formula is written and removed, also in full width" {
+  business restaurant
+  printf '%s\n' 'name,price' "\"'＋Topping\",€2.00" "\"'=Soup\",€5.00" "\"'Nduja\",€7.00" >menu.csv
+  maitre catalog import menu.csv --yes >/dev/null
+  same "'Nduja =Soup ＋Topping" "$(maitre catalog list --json | jq -r '[.offers[].name] | sort | join (" ")')"
+  maitre catalog list --csv >out.csv
+  matches "*\"'＋Topping\"*" "$(cat out.csv)"
+  matches '*0 new, 0 to change, 3 as they are' "$(maitre catalog import out.csv)"
+}
+
 @test "what can be read in two ways is asked, and what cannot be read is named" {
   business hotel
   same 'What does the column "Seats" mean?' "$(plan catalog 'name,price,Seats\nLoft,£85,2\n')"

@@ -10,6 +10,7 @@
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/payments/payments.h"
 #include "client/formats/date_show.h"
+#include "schemas/formats/formula.h"
 #include "schemas/formats/money.h"
 #include "client/formats/prices.h"
 #include "client/cli/names/show.h"
@@ -26,7 +27,7 @@ static void write_cell (FILE *out, const char *text)
     struct text_pieces pieces;
     FILE *cell = text_begin (&pieces);
     bool negative = text[0] == '-' && text[1] != '\0' && text[1 + strspn (text + 1, "0123456789.")] == '\0';
-    fputs (text[0] != '\0' && !negative && strchr ("=+-@\t\r", text[0]) != NULL ? "'" : "", cell);
+    fputs (!negative && formula_begins (bytes_text (text)) ? "'" : "", cell);
     char *copy = strdup (text), *rest = copy;
     for (const char *line; (line = strsep (&rest, "\n")) != NULL;) {
         text_print (cell, line);

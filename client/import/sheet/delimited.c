@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "schemas/formats/formula.h"
+
 struct reading {
     struct delimited_row row;
     bool (*take) (struct delimited_row *row, void *user);
@@ -20,7 +22,7 @@ static void end_cell (void *data, size_t len, void *user)
         row->is_too_wide = row->is_too_wide || len > 0;
         return;
     }
-    const size_t skipped = len > 1 && text[0] == '\'' && text[1] != '\0' && strchr ("=+-@", text[1]) != NULL;
+    const size_t skipped = len > 1 && text[0] == '\'' && formula_begins (bytes_of (text + 1, len - 1));
     char *cell = strndup (text + skipped, len - skipped);
     row->cells[row->count++] = cell;
     if (cell == NULL)

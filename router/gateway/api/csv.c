@@ -4,27 +4,16 @@
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
+#include "schemas/formats/formula.h"
 
 #define CELL_WORK 200
 #define REPORT_COLUMNS_FIXED_AT 6 /* the cluster version: accountants import these files by their columns */
-
-/* What a spreadsheet would take for a formula, also in full width, is a text with an apostrophe in front. */
-static bool is_formula (const char *text)
-{
-    static const char *const starts[] = {
-        "=", "+", "-", "@", "\t", "\r", "\n", "\xef\xbc\x9d", "\xef\xbc\x8b", "\xef\xbc\x8d", "\xef\xbc\xa0"};
-    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
-        if (strncmp (text, starts[i], strlen (starts[i])) == 0)
-            return true;
-    }
-    return false;
-}
 
 static void write_text (FILE *out, const char *text)
 {
     budget_spend (strlen (text) * BUDGET_PRINTED_BYTE);
     fputc ('"', out);
-    if (is_formula (text))
+    if (formula_begins (bytes_text (text)))
         fputc ('\'', out);
     for (; *text != '\0'; text++) {
         if (*text == '"')
