@@ -132,6 +132,16 @@ http() {
   same 100 $((($(date -d "${lines[0]}" +%s) - EPOCHSECONDS + 43200) / 86400)) "days that libmaitre is ahead"
 }
 
+@test "an HTTP error without a request id does not advise asking for the outcome" {
+  enter --gateway
+  local booking
+  booking='{"mode":"book","items":[{"offer":"'$(ask offer sandbox add-hotel Seaview)'","from":"'$(day 5)'","to":"'$(day 6)'"}]}'
+  maitre sandbox lose-answer --method call.TakeKey
+  same "504 null" "$(http /reservations -d "$booking" -H 'Idempotency-Key: one') $(jq .request_id response)"
+  matches '*send it again with the same Idempotency-Key' "$(jq -r .detail response)"
+  same "201 1" "$(http /reservations -d "$booking" -H 'Idempotency-Key: one') $(count)"
+}
+
 @test "lost, refused and delayed calls, as the command line and HTTP see them" {
   enter --gateway
   local offer night id booking error

@@ -196,7 +196,9 @@ bool problem_from (struct exchange *exchange, const struct maitre_reply *reply)
     problem_text_detail (reply->message, translated);
     if (code == MHD_HTTP_UNPROCESSABLE_CONTENT)
         detail = "this Idempotency-Key was used with another request; give each request a key of its own";
-    if (reply->maybe_applied)
+    if (reply->maybe_applied && id_is_zero (&exchange->request_id)) /* there is no id to ask about */
+        detail = "no answer in time, and it may have been applied: send it again with the same Idempotency-Key";
+    else if (reply->maybe_applied)
         detail =
             "no answer in time, and it may have been applied: send it again with the same Idempotency-Key, or ask for "
             "its outcome";
