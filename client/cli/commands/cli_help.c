@@ -47,7 +47,7 @@ void cli_usage (FILE *out)
            "  --provider NAME     the provider whose offers and bookings you mean\n"
            "                      (default: $MAITRE_PROVIDER)\n"
            "  --json              print one JSON object on standard output\n"
-           "  --csv               print a complete list as CSV, for a spreadsheet\n"
+           "  --csv               print a complete list as CSV (most list commands)\n"
            "  --help, -h          show a command's help\n\n"
            "You can use names instead of ids. An offer is Double or Seaview/Double. A\n"
            "booking is \"Ann Daly\" or \"Ann Daly, 24 Dec 2026\". Write dates as 24 Dec 2026\n"
