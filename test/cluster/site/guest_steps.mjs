@@ -176,7 +176,9 @@ task ("W4: a couple that cancels also gives up its request to a replacement", as
   const { band, user, reserve, spare } = await wedding (true, {}), day = spareDay++, other = await spare ("band", day, APPROVAL);
   const page = await reserve ("book", day), id = bookingId (page);
   await withdraw (band);
+  await see (page, `${band.name} has withdrawn.`);
   const asked = await book ([stay (other.offer, day)], user.token, { mode: "request", replaces: id, contact });
+  await page.reload (); // the request is another reservation, whose events the page does not follow
   await see (page, "You have asked for a change.");
   await press (page, "Cancel booking");
   await press (page, "Cancel free of charge");
