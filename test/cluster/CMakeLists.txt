@@ -57,7 +57,11 @@ foreach(file ${files})
     list(APPEND labels long)
   endif()
   if(name IN_LIST SLOW_TESTS)
-    cluster_test(cluster_${name} ${file} 3000 "${labels};slow")
+    set(limit 3000)
+    if(name STREQUAL debian13) # its first run builds and lints everything, beside the other tests
+      set(limit 6000)
+    endif()
+    cluster_test(cluster_${name} ${file} ${limit} "${labels};slow")
     set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
   else()
     cluster_test(cluster_${name} ${file} 900 "${labels}")
