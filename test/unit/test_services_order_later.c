@@ -36,6 +36,22 @@ static void test_later__is_checked_against_hours_and_preparation_at_that_time (v
     assert_true (!menu.open && menu.times_count == 0);
 }
 
+static void test_later__a_refusal_names_only_a_time_that_can_be_chosen (void **state)
+{
+    (void) state;
+    open_in_the_evening ();
+    patch_provider ((struct patch_provider_request){
+        .has_menu = true, .menu = {.has_orders_per_quarter = true, .orders_per_quarter = 1}});
+    struct id soup = add_dish ("Soup", (struct dish){0});
+    order_for (soup, 1, at (0, 18, 30));
+    assert_refused (place (&ann, soup, 1, at (0, 17, 0)), STATUS_FAILED_PRECONDITION, "SHUT");
+    assert_int_equal (w->refusal.opens_ms, at (0, 18, 30)); /* which is full */
+    assert_string_equal (w->reply.message, "the kitchen is closed then; choose another time");
+    assert_refused (place (&ann, soup, 1, at (8, 2, 15)), STATUS_FAILED_PRECONDITION, "SHUT");
+    assert_int_equal (w->refusal.opens_ms, at (8, 18, 30)); /* which is too far ahead */
+    assert_string_equal (w->reply.message, "the kitchen is closed then; choose another time");
+}
+
 static void test_menu__offers_exactly_the_times_that_are_taken (void **state)
 {
     (void) state;
@@ -291,6 +307,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         MENU_TEST (test_later__is_checked_against_hours_and_preparation_at_that_time),
+        MENU_TEST (test_later__a_refusal_names_only_a_time_that_can_be_chosen),
         MENU_TEST (test_menu__offers_exactly_the_times_that_are_taken),
         MENU_TEST (test_menu__has_the_hour_that_autumn_repeats),
         MENU_TEST (test_later__takes_and_returns_the_stock_of_its_day),

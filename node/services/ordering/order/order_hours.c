@@ -206,6 +206,10 @@ bool order_timing_check (
         .has_opens_ms = opens_ms != UINT64_MAX && obstacle != OBSTACLE_TOO_FAR_AHEAD && obstacle != OBSTACLE_FULL,
         .opens_ms = opens_ms + (timing->chosen ? kitchen->ready_ms : 0)};
     bool names_time = obstacle == OBSTACLE_SHUT && refusal.has_opens_ms;
+    if (names_time && timing->chosen) {
+        struct order_timing next = order_timing_of (call, kitchen, &refusal.opens_ms);
+        names_time = find_obstacle (call, kitchen, &next, false) == OBSTACLE_NONE;
+    }
     service_refuse (call, STATUS_FAILED_PRECONDITION, reasons[obstacle],
         names_time ? shut_message (call, kitchen, timing, refusal.opens_ms) : message_of (obstacle, kitchen, timing),
         &refusal);
