@@ -11,12 +11,12 @@
 #include "node/daemon/package.h"
 #include "node/engine/engine.h"
 #include "node/identity/cluster_files.h"
+#include "node/identity/endpoint.h"
 #include "node/daemon/text_out.h"
 #include "node/placement/placement_groups.h"
 
 #define NODES_MAX 99
 #define DATA_BYTES_MAX 512
-#define HOST_BYTES_MAX 80 /* so that an endpoint has room for it */
 
 struct plan {
     const char *dir;
@@ -144,6 +144,12 @@ static bool parse (int argc, char **argv, struct plan *plan, int *code)
     return false;
 }
 
+static void write_endpoint (struct endpoint *at, unsigned long port, char out[ENDPOINT_TEXT_BYTES_MAX + 1])
+{
+    at->port = (uint16_t) port;
+    endpoint_write (at, out);
+}
+
 /* Of each node its machine; a single host is every node's. */
 static bool place_nodes (const struct plan *plan, struct cluster_nodes *nodes)
 {
@@ -158,17 +164,19 @@ static bool place_nodes (const struct plan *plan, struct cluster_nodes *nodes)
     for (unsigned i = 0; i < plan->nodes; i++) {
         struct cluster_member *member = &nodes->nodes[i];
         int len = (int) strcspn (host, ",");
-        if (len == 0 || len > HOST_BYTES_MAX) {
+        if (len == 0 || len > ENDPOINT_HOST_BYTES_MAX) {
             fprintf (stderr, "maitred create-cluster: --hosts %s: give an address a machine, separated by commas\n",
                 plan->hosts);
             return false;
         }
-        snprintf (
-            member->client_endpoint, sizeof member->client_endpoint, "tcp://%.*s:%lu", len, host, plan->port + i + 1);
-        snprintf (
-            member->peer_endpoint, sizeof member->peer_endpoint, "tcp://%.*s:%lu", len, host, plan->port + 101 + i);
-        snprintf (
-            member->gossip_endpoint, sizeof member->gossip_endpoint, "tcp://%.*s:%lu", len, host, plan->port + 201 + i);
+        struct endpoint at = {.kind = ENDPOINT_NAME};
+        char text[ENDPOINT_HOST_BYTES_MAX + 1];
+        snprintf (text, sizeof text, "%.*s", len, host);
+        if (!endpoint_take_host (text, &at)) /* ZeroMQ knows more forms, such as [fe80::1%eth0] */
+            snprintf (at.host, sizeof at.host, "%s", text);
+        write_endpoint (&at, plan->port + 1 + i, member->client_endpoint);
+        write_endpoint (&at, plan->port + 101 + i, member->peer_endpoint);
+        write_endpoint (&at, plan->port + 201 + i, member->gossip_endpoint);
         if (host[len] == ',')
             host += len + 1;
     }

@@ -1,7 +1,7 @@
 #include "node/daemon/wait_for_address.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
+#include <netdb.h>
 #include <poll.h>
 #include <stdbool.h>
 #include <string.h>
@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "node/core/event_log.h"
+#include "node/identity/endpoint.h"
 
 #define LOOK_MS 250
 #define SAY_MS 60000 /* again and again: it may as well be a wrong address */
@@ -16,19 +17,17 @@
 /* By binding to it, on a port that the system chooses. `address` may have a port. */
 static bool missing (const char *address)
 {
-    char host[INET_ADDRSTRLEN] = "";
-    struct sockaddr_in any_port = {.sin_family = AF_INET};
-    size_t len = strcspn (address, ":");
-    if (len >= sizeof host)
+    struct endpoint at;
+    if (!endpoint_take_address (address, &at) || at.kind == ENDPOINT_NAME)
         return false;
-    memcpy (host, address, len);
-    if (inet_pton (AF_INET, host, &any_port.sin_addr) != 1)
+    struct addrinfo hints = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM}, *any_port = NULL;
+    if (getaddrinfo (at.host, NULL, &hints, &any_port) != 0)
         return false;
-    int fd = socket (AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    bool is_missing =
-        fd >= 0 && bind (fd, (struct sockaddr *) &any_port, sizeof any_port) != 0 && errno == EADDRNOTAVAIL;
+    int fd = socket (any_port->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    bool is_missing = fd >= 0 && bind (fd, any_port->ai_addr, any_port->ai_addrlen) != 0 && errno == EADDRNOTAVAIL;
     if (fd >= 0)
         close (fd);
+    freeaddrinfo (any_port);
     return is_missing;
 }
 

@@ -4,7 +4,7 @@
 
 #include "node/core/node_config.h"
 
-/* Returns once every IPv4 address that the node is to listen on belongs to this machine, and says in the log what it waits
+/* Returns once every IP address that the node is to listen on belongs to this machine, and says in the log what it waits
  * for. What is no such address is left to whoever binds it. SIGTERM and SIGINT end the process meanwhile. */
 void wait_for_address (const struct node_config *config);
 

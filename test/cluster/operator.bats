@@ -155,15 +155,24 @@ log_has_file_after_more_writes() {
   same $((512 * 1024)) "$(awk '/^Size:/ {size = $2} /^VmFlags:.* hg/ {all += size} END {print all + 0}' "/proc/$pid/smaps")" KiB
 }
 
-@test "an address that comes late, as at boot: the node waits for it" {
+waits_for() { # ADDRESS
   unshare -n true || skip "no network namespaces here"
-  cluster_files 1 4 --host 10.9.8.7
+  cluster_files 1 4 --host "$1"
   # shellcheck disable=SC2016
   node_with unshare -n sh -c 'ip link set lo up && exec "$@"' sh
-  until_true 20 grep -q 'waiting for it.*10.9.8.7' "$CLUSTER/node-1.log"
+  until_true 20 grep -q "waiting for it.*$1" "$CLUSTER/node-1.log"
   alive "$pid"
-  nsenter -t "$pid" -n ip addr add 10.9.8.7/32 dev lo
+  nsenter -t "$pid" -n ip addr add "$1" dev lo
   until_true 20 grep -q 'ready: every shard has a leader' "$CLUSTER/node-1.log"
   kill -TERM "$pid"
   wait "$pid"
+}
+
+@test "an address that comes late, as at boot: the node waits for it" {
+  waits_for 10.9.8.7
+}
+
+@test "the node waits for an IPv6 address too" {
+  [ -e /proc/net/if_inet6 ] || skip "no IPv6 here"
+  waits_for fd00::7
 }
