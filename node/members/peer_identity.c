@@ -225,7 +225,7 @@ void peer_identity_notice (struct membership *membership, uint32_t node, struct 
         event_log (EVENT_LOG_ERROR,
             "the node stops: it was removed from the cluster; move its data folder away, and to use this machine "
             "again, join with a new invitation (maitre node invite)",
-            event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data));
+            event_log_text ("data", core->config.data));
         core->exit = NODE_EXIT_FOLDER;
         core->exit_reason = "it was removed from the cluster";
     }
@@ -237,8 +237,7 @@ void peer_identity_notice (struct membership *membership, uint32_t node, struct 
         "with an "
         "empty "
         "folder",
-        event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data),
-        event_log_id ("known", &notice.known), event_log_id ("here", own));
+        event_log_text ("data", core->config.data), event_log_id ("known", &notice.known), event_log_id ("here", own));
     core->exit = NODE_EXIT_FOLDER;
     core->exit_reason = "its data folder was emptied, exchanged, replaced or removed";
 }

@@ -79,7 +79,7 @@ static void stop (struct core *core)
     event_log (EVENT_LOG_ERROR,
         "the node stops: another node runs with the same identity, because a data folder was copied; keep that one "
         "running, and disable this one",
-        event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data));
+        event_log_text ("data", core->config.data));
     if (store_suspect_set (core->store, "a copy of this folder was in use at the same time") != STATUS_OK)
         node_halt ("the suspect mark cannot be written");
     core->exit = NODE_EXIT_FOLDER;
@@ -129,8 +129,7 @@ void twin_heard (struct membership *membership, uint64_t incarnation)
         twin->later = incarnation;
         event_log (EVENT_LOG_ERROR,
             "a copy of this node's data folder was started: one of the two will stop; until leaders have filled this "
-            "node's replicas again they are suspect",
-            event_log_u64 ("node", core->config.node));
+            "node's replicas again they are suspect");
         twin_doubt (core, incarnation + ANSWER_MAX); /* above all numbers that the other one may have used */
     }
 }
