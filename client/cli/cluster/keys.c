@@ -350,7 +350,7 @@ static const char rotate_help[] = "maitre cluster rotate-secret [--end-old] [--w
     "    give other programs new keys\n"                                                                               \
     "  - the former secrets of webhooks: give each receiver its new one from\n"                                        \
     "    maitre hook list\n"                                                                                           \
-    "  - sessions from before the rotation: users log in again"
+    "  - sessions not renewed since the rotation: their users log in again"
 
 static int say_awaited (const struct change *change)
 {
