@@ -451,6 +451,8 @@ static void start (struct engine *engine, const struct front_request *request)
         joining_start (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_REMOVE_NODE)
         joining_remove (&engine->membership, call, request->body, hops);
+    else if (method->number == METHOD_NUMBER_CLUSTER_KEEP_NODE)
+        joining_keep (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_SET_REPLICATION)
         resize_start (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_OPEN_SHARDS)

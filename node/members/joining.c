@@ -307,6 +307,19 @@ void joining_remove (struct membership *membership, struct call *call, struct by
     }
 }
 
+/* Until the first change of members, the system shard does not know which nodes there are. */
+void joining_keep (struct membership *membership, struct call *call, struct bytes body, uint32_t hops)
+{
+    const struct core *core = membership->core;
+    struct keep_node_request request;
+    if (!membership->placement.record.has_rows && (call->principal.roles & ROLE_ADMIN) != 0 &&
+        codec_decode (&keep_node_request_type, body, CODEC_LENIENT, NULL, &request, NULL) == STATUS_OK &&
+        request.node > core->config.nodes.node_count)
+        joining_refuse (membership, call, PLACEMENT_NO_SUCH_NODE);
+    else
+        call_route (membership->calls, call, body, hops);
+}
+
 void joining_give_up (struct membership *membership, uint32_t node)
 {
     struct core *core = membership->core;

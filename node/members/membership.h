@@ -239,9 +239,10 @@ bool replacement_tell (struct membership *membership, uint32_t number, const voi
 void replacement_start (struct membership *membership, struct call *call, struct bytes body, uint32_t hops);
 
 /* joining.c */
-/* cluster.Join and cluster.RemoveNode of a client: completed here, and sent to the system shard. */
+/* cluster.Join, RemoveNode and KeepNode of a client: checked or completed here, and sent to the system shard. */
 void joining_start (struct membership *membership, struct call *call, struct bytes body, uint32_t hops);
 void joining_remove (struct membership *membership, struct call *call, struct bytes body, uint32_t hops);
+void joining_keep (struct membership *membership, struct call *call, struct bytes body, uint32_t hops);
 /* What the newcomer needs besides: the other nodes, and the cluster's secret, sealed for it. False: the reply does not read. */
 WARN_UNUSED bool joining_finish (struct membership *membership, struct route_answer *answer);
 /* About how much a removal moves. False: as above. */

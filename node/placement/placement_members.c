@@ -396,7 +396,8 @@ enum placement_verdict placement_keep (struct placement *record, const struct ke
     struct placement changed = *record;
     uint64_t state = placement_member_state (record, request->node);
     bool automatic = request->has_automatic && request->automatic;
-    if (state == STANDING_MEMBER || state == STANDING_JOINING || (automatic && !record->running.automatic))
+    if (!record->has_rows || state == STANDING_MEMBER || state == STANDING_JOINING ||
+        (automatic && !record->running.automatic))
         return PLACEMENT_FINE;
     enum placement_verdict verdict = state == 0 ? PLACEMENT_NO_SUCH_NODE : may_keep (record, request->node);
     if (verdict == PLACEMENT_FINE)

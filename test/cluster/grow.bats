@@ -62,6 +62,8 @@ waits_for() { maitre node list --node 1 | grep -q "waits: node $1 has not answer
   refused 4 TOO_FEW_NODES node remove 3
   refused 4 TOO_FEW_NODES node remove 3 --dry-run
   refused 2 NO_SUCH_NODE node remove 9
+  refused 2 NO_SUCH_NODE node keep 9
+  maitre node keep 3 | grep -q 'not being removed'
   refused 7 ADMIN_ONLY node remove 3 --token "$(user_token someone@example.org)"
   refused 7 ADMIN_ONLY node invite --token "$(user_token someone@example.org)"
 }
