@@ -124,18 +124,34 @@ SIMULATED (enum status, shard_new, const struct shard_config *given, uint64_t no
     return status;
 }
 
+/* The history knows only what is applied, and every replica may be behind with that. */
+static struct raft_configuration committed_members (uint32_t shard)
+{
+    struct raft_configuration members = history_of (shard)->members;
+    uint64_t index = history_of (shard)->committed;
+    FOR_EACH_NODE (node) {
+        const struct observed_replica *replica = node->replicas[shard];
+        if (replica == NULL || replica->status.commit <= index)
+            continue;
+        index = replica->status.commit;
+        bool known = raft_configuration_at (shard_inside (replica->core).raft, index, &members);
+        maitre_assert (known);
+    }
+    return members;
+}
+
 SIMULATED (void, shard_destroy, struct shard **core)
 {
     if (*core == NULL)
         return;
     struct observed_replica *self = observed (*core);
-    const struct raft_configuration *members = &history_of (self->shard)->members;
-    const struct raft_member *member = raft_configuration_find (members, self->replica->id);
     if (self->node->engine != NULL && self->node->number != fleet.victim) {
+        const struct raft_configuration members = committed_members (self->shard);
+        const struct raft_member *member = raft_configuration_find (&members, self->replica->id);
         if (self->replica->damaged && !self->has_stalled && history_matches (self))
             sim_fail ("shard %u: the sound replica of node %u is emptied", self->shard, self->node->number);
         if (!self->replica->damaged && member != NULL && (member->roles & RAFT_VOTER) &&
-            !raft_configuration_joint (members) &&
+            !raft_configuration_joint (&members) &&
             !placement_set_has (history_placement ()->recovery.forced, self->shard))
             sim_fail ("shard %u: node %u drops a replica that still votes", self->shard, self->node->number);
     }
