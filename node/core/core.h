@@ -38,6 +38,7 @@
 #define CORE_SHARDS (SHARDS_MAX + 1)
 #define CORE_RECENT_SYNCS 5
 #define CORE_BUSY_LOAD 3 /* messages a millisecond, from which on more are about to come */
+#define CORE_CLAIM_LASTS_MS (UINT64_C (3) * RAFT_PULSE_MS)
 #define CORE_ARENA_BYTES (4 * 1024 * 1024)
 
 /* What comparisons with the other replicas have found (node/upkeep/compare.h). */
@@ -130,7 +131,7 @@ struct core {
     /* By shard, side by side: a turn touches only the replicas that it concerns. Both may say too much, never too little. */
     uint64_t due_ms[CORE_SHARDS];     /* its turn is to be ended then; 0: at once */
     bool in_batch[CORE_SHARDS];       /* replica_unwritten */
-    uint64_t claimed_ms[CORE_SHARDS]; /* when the leader in the map last said in a pulse that it leads */
+    uint64_t claimed_ms[CORE_SHARDS]; /* when a pulse or the own replica last confirmed the leader in the map */
     uint32_t replicas_count;
     uint32_t suspects;
     bool impostors[CLUSTER_NODES_MAX + 1]; /* by node: the last word from that address had another uuid */

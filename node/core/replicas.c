@@ -69,6 +69,12 @@ static bool is_reached (const struct core *core, uint32_t node)
     return node == core->config.node || (core->map.link_up[node] && !core->impostors[node]);
 }
 
+/* Its pulses claim the shard no longer. Unless a successor is elected, no newer hint says so. */
+static bool has_stepped_down (const struct core *core, uint32_t node, uint32_t shard)
+{
+    return node <= CLUSTER_NODES_MAX && core->links[node].received_ms > core->claimed_ms[shard] + CORE_CLAIM_LASTS_MS;
+}
+
 uint32_t replica_leader (const struct core *core, uint32_t shard)
 {
     const struct replica *replica = core->replicas[shard];
@@ -76,6 +82,8 @@ uint32_t replica_leader (const struct core *core, uint32_t shard)
     if (replica != NULL &&
         (replica_knows_group (replica) || replica->damaged || replica->suspect || leader == core->config.node))
         leader = replica->leader_node;
+    else if (has_stepped_down (core, leader, shard))
+        return 0;
     if (leader == 0 || leader > core->config.nodes.node_count)
         return 0;
     return is_reached (core, leader) ? leader : 0;

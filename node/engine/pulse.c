@@ -4,7 +4,6 @@
 #include "node/raft/raft_codec.h"
 #include "schemas/runtime/planted.h"
 
-#define CLAIM_LASTS_MS (UINT64_C (3) * RAFT_PULSE_MS)
 #define NODE_PULSE_HEAD 0xa3 /* a map of three fields */
 
 static enum raft_pulse pulse_for (const struct core *core, const struct replica *replica, uint32_t node)
@@ -61,7 +60,7 @@ void pulse_send (struct engine *engine)
 static void take_claim (struct core *core, uint32_t node, uint32_t shard)
 {
     if (route_map_shard (&core->map, shard)->leader_node != node) {
-        if (core->now_ms < core->claimed_ms[shard] + CLAIM_LASTS_MS || !route_map_claim (&core->map, shard, node))
+        if (core->now_ms < core->claimed_ms[shard] + CORE_CLAIM_LASTS_MS || !route_map_claim (&core->map, shard, node))
             return;
         core->leaders_changed = true;
     }
@@ -79,7 +78,9 @@ static void receive_shards (struct engine *engine, uint32_t node, struct bytes i
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
         enum raft_pulse pulse = raft_codec_pulse_get (&wire, shard);
-        if (pulse == RAFT_PULSE_CLAIMS && !replica_knows_group (replica) && !PLANTED (NODE_LEADERS_BY_GOSSIP))
+        if (replica_knows_group (replica))
+            core->claimed_ms[shard] = core->now_ms;
+        else if (pulse == RAFT_PULSE_CLAIMS && !PLANTED (NODE_LEADERS_BY_GOSSIP))
             take_claim (core, node, shard);
         if (replica == NULL || replica->dead ||
             (replica->leader_node != node && replica->leader_node != core->config.node))

@@ -241,6 +241,23 @@ static void fail_one_node (struct fleet_node *node)
     await_health (LAG_ENTRIES);
 }
 
+/* Nobody is elected whose hint would replace the old one, which misleads the nodes without a replica. */
+static void pause_followers (void)
+{
+    const struct raft_configuration members = history_of (1)->members;
+    const struct fleet_node *leader = history_leader (1)->node;
+    const uint64_t until_us = simulation.now_us + fleet_stretch (READY_US);
+    for (uint32_t i = 0; i < members.count; i++)
+        if (members.members[i].node != leader->number)
+            node_pause (&fleet.nodes[members.members[i].node], RECOVERY_US);
+    FOR_EACH_NODE (node)
+        for (; node_is_awake (node) && replica_leader (&node->engine->core, 1) != 0; os_run_for (100 * SIM_MS))
+            if (simulation.now_us > until_us)
+                sim_fail ("node %u names a leader of a shard that has none", node->number);
+    faults_heal ();
+    await_health (LAG_ENTRIES);
+}
+
 /* ---- the data */
 
 static bool add_row (void *sum, struct bytes key, struct bytes value)
@@ -353,6 +370,9 @@ void fleet_run (void)
         await_health (LAG_ENTRIES);
         operator_run (operator_recover);
         recount ();
+    } else if (health_fewest_voters () >= 3 && fleet.nodes_count > history_of (1)->members.count &&
+               health_obstacle (LAG_ENTRIES) == NULL) {
+        pause_followers ();
     }
     stop_all ();
 }
