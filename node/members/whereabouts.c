@@ -12,15 +12,14 @@
 
 /* ---- names */
 
-enum lookup_state { LOOKUP_IDLE, LOOKUP_ASKED, LOOKUP_DONE };
+enum lookup_state { LOOKUP_IDLE, LOOKUP_ASKED, LOOKUP_FOUND };
 
 struct lookup {
     struct worker worker;
-    /* under its lock */
-    enum lookup_state state;
-    uint32_t node;
-    struct endpoint peer, gossip; /* names, then addresses */
-    bool found;
+    struct lookup_slot { /* by node, under the worker's lock */
+        enum lookup_state state;
+        struct endpoint peer, gossip; /* names, then addresses */
+    } slots[CLUSTER_NODES_MAX + 1];
 };
 
 static bool look_up (struct endpoint *endpoint)
@@ -37,24 +36,32 @@ static bool look_up (struct endpoint *endpoint)
     return fine;
 }
 
+/* In turn, so that a name whose lookups time out cannot keep the others waiting for ever. 0: none is asked for. */
+static uint32_t next_asked (const struct lookup *lookup, uint32_t last)
+{
+    for (uint32_t i = 0; i < CLUSTER_NODES_MAX; i++) {
+        uint32_t node = 1 + (last + i) % CLUSTER_NODES_MAX;
+        if (lookup->slots[node].state == LOOKUP_ASKED)
+            return node;
+    }
+    return 0;
+}
+
 static void *run (void *argument)
 {
     struct lookup *lookup = argument;
     pthread_mutex_lock (&lookup->worker.lock);
-    while (!lookup->worker.stop) {
-        if (lookup->state != LOOKUP_ASKED) {
+    for (uint32_t node = 0; !lookup->worker.stop;) {
+        node = next_asked (lookup, node);
+        if (node == 0) {
             pthread_cond_wait (&lookup->worker.wake, &lookup->worker.lock);
             continue;
         }
-        struct endpoint peer = lookup->peer, gossip = lookup->gossip;
+        struct lookup_slot slot = lookup->slots[node];
         pthread_mutex_unlock (&lookup->worker.lock);
-        bool found = look_up (&peer) && look_up (&gossip);
+        slot.state = look_up (&slot.peer) && look_up (&slot.gossip) ? LOOKUP_FOUND : LOOKUP_IDLE;
         pthread_mutex_lock (&lookup->worker.lock);
-        lookup->peer = peer;
-        lookup->gossip = gossip;
-        lookup->found = found;
-        lookup->state = LOOKUP_DONE;
-        worker_notify (&lookup->worker);
+        lookup->slots[node] = slot;
     }
     pthread_mutex_unlock (&lookup->worker.lock);
     return NULL;
@@ -69,7 +76,7 @@ static void dial_at (
     transport_dial_at (membership->core->transport, node, peer_at, gossip_at);
 }
 
-/* One at a time: who has to wait is asked for with the next tick. */
+/* False while the node's last lookup has not ended. */
 static bool ask (
     struct membership *membership, uint32_t node, const struct endpoint *peer, const struct endpoint *gossip)
 {
@@ -83,32 +90,27 @@ static bool ask (
         }
     }
     pthread_mutex_lock (&lookup->worker.lock);
-    bool idle = lookup->state == LOOKUP_IDLE;
+    bool idle = lookup->slots[node].state == LOOKUP_IDLE;
     if (idle) {
-        lookup->node = node;
-        lookup->peer = *peer;
-        lookup->gossip = *gossip;
-        lookup->state = LOOKUP_ASKED;
+        lookup->slots[node] = (struct lookup_slot){.state = LOOKUP_ASKED, .peer = *peer, .gossip = *gossip};
         pthread_cond_broadcast (&lookup->worker.wake);
     }
     pthread_mutex_unlock (&lookup->worker.lock);
     return idle;
 }
 
-static void take_answer (struct membership *membership)
+static void take_answer (struct membership *membership, uint32_t node)
 {
     struct lookup *lookup = membership->lookup;
     if (lookup == NULL)
         return;
     pthread_mutex_lock (&lookup->worker.lock);
-    bool done = lookup->state == LOOKUP_DONE, found = lookup->found;
-    struct endpoint peer = lookup->peer, gossip = lookup->gossip;
-    uint32_t node = lookup->node;
-    if (done)
-        lookup->state = LOOKUP_IDLE;
+    const struct lookup_slot slot = lookup->slots[node];
+    if (slot.state == LOOKUP_FOUND)
+        lookup->slots[node].state = LOOKUP_IDLE;
     pthread_mutex_unlock (&lookup->worker.lock);
-    if (done && found)
-        dial_at (membership, node, &peer, &gossip);
+    if (slot.state == LOOKUP_FOUND)
+        dial_at (membership, node, &slot.peer, &slot.gossip);
 }
 
 void whereabouts_close (struct membership *membership)
@@ -176,9 +178,10 @@ static void look_for (struct membership *membership, uint32_t node)
 void whereabouts_tick (struct membership *membership)
 {
     const struct core *core = membership->core;
-    take_answer (membership);
     for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
-        if (node != core->config.node && !core->config.nodes.nodes[node - 1].left)
-            look_for (membership, node);
+        if (node == core->config.node || core->config.nodes.nodes[node - 1].left)
+            continue;
+        take_answer (membership, node);
+        look_for (membership, node);
     }
 }

@@ -247,13 +247,59 @@ static void system_outcome (void)
     os_call (fleet.clients, ask_outcomes, NULL);
 }
 
+/* ---- a leader outlives its majority, and some nodes have no replica of the shard */
+
+static void majority_lost (void)
+{
+    uint32_t leader = 0;
+    found (5, 3);
+    FOR_EACH_NODE (node)
+        if (node->engine->core.replicas[1] != NULL)
+            leader = replica_leader (&node->engine->core, 1);
+    FOR_EACH_NODE (node)
+        if (node->engine->core.replicas[1] != NULL && node->number != leader) {
+            node->held_down = true;
+            node_kill (node);
+        }
+    os_run_for (5 * SIM_SECOND);
+    FOR_EACH_NODE (node)
+        if (!node->held_down && replica_leader (&node->engine->core, 1) != 0)
+            sim_fail ("node %u names a leader of a shard that has none", node->number);
+    FOR_EACH_NODE (node)
+        if (node->held_down) {
+            node->held_down = false;
+            node_start (node);
+        }
+    await_health ();
+}
+
+/* ---- nodes start while the first one is down, and lookups of its name time out */
+
+static bool is_ready (const struct fleet_node *node)
+{
+    return node->ready;
+}
+
+static void slow_name (void)
+{
+    fleet.named = true;
+    found (3, 3);
+    fleet.nodes[1].held_down = os.machines[fleet.nodes[1].machine].name_hangs = true;
+    FOR_EACH_NODE (node)
+        node_kill (node);
+    os_run_for (SIM_SECOND);
+    await (is_ready, &fleet.nodes[2], "a start without node 1");
+    await (is_ready, &fleet.nodes[3], "a start without node 1");
+}
+
 int main (int argc, char **argv)
 {
     static const struct {
         const char *name;
         void (*run) (void);
     } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
-        {"replaced_state", replaced_state}, {"system_outcome", system_outcome}};
+        {"replaced_state", replaced_state}, {"system_outcome", system_outcome}, {"majority_lost", majority_lost},
+        {"slow_name", slow_name}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;
@@ -264,7 +310,8 @@ int main (int argc, char **argv)
         cases[i].run ();
         sim_exit (0);
     }
-    fputs ("usage: maitred_sim_case slow_purge|suspect_leaves|corrupt_behind|replaced_state|system_outcome [--trace]\n",
-        stderr);
+    fputs ("usage: maitred_sim_case CASE [--trace]\n\nCases:\n", stderr);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        fprintf (stderr, "  %s\n", cases[i].name);
     return 2;
 }

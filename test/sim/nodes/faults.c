@@ -176,7 +176,8 @@ static bool inject (struct fleet_node *node, uint64_t family)
     case SIM_RESET:
         network_reset (node->machine, other);
         if (fleet.named && sim_chance (4))
-            set_for (&os.machines[node->machine].name_fails, duration_us);
+            set_for (sim_chance (2) ? &os.machines[node->machine].name_fails : &os.machines[node->machine].name_hangs,
+                duration_us);
         return true;
     case SIM_CRASH:
         node_kill (node);
@@ -245,7 +246,8 @@ void faults_heal (void)
     for (struct os_machine *machine = os.machines; machine < os.machines + FLEET_SEED_MACHINES; machine++) {
         struct disk *disk = &machine->disk;
         machine->wall_offset_ms = 0;
-        machine->name_fails = disk->slow = disk->nearly_full = disk->full = disk->sync_fails = false;
+        machine->name_fails = machine->name_hangs = false;
+        disk->slow = disk->nearly_full = disk->full = disk->sync_fails = false;
         disk->on_sync = NULL;
         disk->sync_delay_us = 0;
     }

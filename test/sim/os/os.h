@@ -34,6 +34,7 @@
 struct os_machine {
     bool off;
     bool name_fails;        /* its host name cannot be resolved */
+    bool name_hangs;        /* a lookup of that name times out */
     int64_t drift_ppm;      /* of the monotonic clock */
     uint64_t uptime_us;     /* of that clock when the run began */
     int64_t wall_offset_ms; /* from the true time */

@@ -75,6 +75,10 @@ SIMULATED (int, getaddrinfo, const char *host, const char *port UNUSED, const st
     os_sleep (sim_between (100, 5 * SIM_MS));
     if (os_machine_at (host) == OS_MACHINES)
         return EAI_NONAME;
+    if (os.machines[os_machine_at (host)].name_hangs) {
+        os_sleep (5 * SIM_SECOND);
+        return EAI_AGAIN;
+    }
     *found = sim_zeroed (sizeof **found + sizeof (struct sockaddr_in));
     struct sockaddr_in *address = (struct sockaddr_in *) (*found + 1);
     snprintf (text, sizeof text, OS_ADDRESS, os_machine_at (host));
