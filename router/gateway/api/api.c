@@ -89,7 +89,7 @@ static struct kind kind_of (struct kinds *kinds, const struct catalog_get_reply 
     kind.guest_allowance = found->has_offer
                                ? guest_allowance (&found->offer.policy, kind.bucket_s, found->offer.capacity)
                                : found->provider.menu.guest_orders;
-    kind.until_ms = gateway_now_ms () + KINDS_GOOD_MS;
+    kind.until_ms = gateway_now_ms () + (found->has_offer ? KINDS_GOOD_MS : KINDS_PROVIDER_GOOD_MS);
     return kind;
 }
 

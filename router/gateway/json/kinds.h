@@ -1,7 +1,8 @@
 /* What offers count (nights, hours, slots), and the clocks of their providers, remembered: every date of a booking is read and written by it.
  *
  * Room: router/gateway/json. Ownership: heap object. Thread safety: none. A kind can change only while nothing of the offer is
- * held or booked, so that what is remembered for KINDS_GOOD_MS is wrong for nobody's booking.
+ * held or booked, so that what is remembered for KINDS_GOOD_MS is wrong for nobody's booking. A provider's zone can change
+ * at any time, so it is remembered only briefly.
  */
 #ifndef MAITRED_ROUTER_GATEWAY_KINDS_H
 #define MAITRED_ROUTER_GATEWAY_KINDS_H
@@ -12,6 +13,7 @@
 #include "schemas/zone/zone.h"
 
 #define KINDS_GOOD_MS 60000
+#define KINDS_PROVIDER_GOOD_MS 1000
 
 struct kind {
     struct id offer;              /* or provider, which has only a zone and an allowance */

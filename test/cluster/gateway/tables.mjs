@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { admin, call, good, person } from "./door.mjs";
 
 const run = (/** @type {string[]} */ ...words) => execFileSync (`${process.env.BIN}/maitre`, words, { encoding: "utf8" });
@@ -26,6 +27,19 @@ test ("a court in Kolkata is booked at 18:00, and one that counts hours in UTC k
   const { json: put } = await good ("PUT", `/v1/offers/${local.id}`, { token: admin,
     body: { ...court, version: 1, from: "2050-01-02T00:00+05:30", to: "2050-03-01T00:00+05:30" } });
   assert.equal (put.to, "2050-03-01T00:00:00+05:30");
+});
+
+test ("hours are written in a time zone that was changed past this gateway", async () => {
+  const { id: provider } = await make ("/v1/providers", { kind: "sports_club", name: "Moved", zone: "Asia/Dubai" });
+  const { id: offer } = await make ("/v1/offers", { provider, kind: "sport", name: "Court", capacity: 1, price_minor: 0,
+    currency: "AED", bucket_kind: "hour", from: "2050-01-01T00:00Z", to: "2050-02-01T00:00Z" });
+  const { json: booked } = await book (admin, { offer, from: "2050-01-15T18:00+04:00" });
+  assert.equal (booked.items[0].from, "2050-01-15T18:00:00+04:00");
+  run ("catalog", "put-provider", "sports_club", "Moved", "--provider", provider, "--version", "1", "--zone", "Asia/Tokyo",
+    "--bookings-keep", "local_time");
+  await sleep (1100);
+  const { json: moved } = await good ("GET", `/v1/reservations/${booked.id}`, { token: admin });
+  assert.equal (moved.items[0].from, "2050-01-15T18:00:00+09:00");
 });
 
 test ("the command line sells hours and tables by the clocks of Kathmandu", async () => {
