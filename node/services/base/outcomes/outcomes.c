@@ -158,7 +158,7 @@ static void replay (struct service_call *call, const struct request_record *reco
 static void refuse_reused (struct service_call *call, const char *field)
 {
     service_refuse_field (call, STATUS_ALREADY_EXISTS, "KEY_REUSED",
-        service_text (call, "this request id was used with another ", field,
+        service_text (call, "this request id was used with another value of ", field,
             "; repeat a call with the same body, and give a new call a new id", NULL, NULL, NULL),
         field);
 }
