@@ -1,6 +1,7 @@
 /* What a couple, a hall and a band do. */
 #include "test/calls/joint.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 #include "test/calls/privacy.h"
@@ -21,6 +22,8 @@ static void *send (struct wedding *wedding, const struct calls_person *caller, u
     /* Of several reasons against a move, either may come first. But nobody is asked to pay in vain. */
     bool is_any = method == METHOD_NUMBER_RESERVE_MOVE && reply == NULL && strcmp (laws_refusal, "NOT_PAID") != 0;
     joint_note (wedding, "%s %s; ", method_by_number (method)->name, is_any ? "refused" : laws_refusal);
+    if (reply == NULL && laws_due_minor > 0)
+        joint_note (wedding, "%" PRIu64 " is due; ", laws_due_minor);
     return reply;
 }
 

@@ -7,6 +7,7 @@
 #include "node/services/rules.h"
 #include "schemas/generated/folio.h"
 
+uint64_t laws_due_minor;
 const char *laws_refusal;
 static uint64_t checks[LAW_END];
 
@@ -45,8 +46,13 @@ void *laws_call (struct calls_world *world, const struct calls_person *caller, u
     else
         calls_send (world, &call);
     laws_refusal = call.reply.reason;
-    if (call.reply.status != STATUS_OK)
+    if (call.reply.status != STATUS_OK) {
+        struct refusal refusal;
+        bool reads = codec_decode (&refusal_type, call.reply.body, CODEC_STRICT, &world->step_arena, &refusal, NULL) ==
+                     STATUS_OK;
+        laws_due_minor = reads ? refusal.due_minor : 0;
         return NULL;
+    }
     if (call.method->class == METHOD_WRITE)
         calls_settle (world);
     void *reply = calls_zero (&world->step_arena, call.method->reply->size);

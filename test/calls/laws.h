@@ -103,6 +103,7 @@ void laws_expect_equal (enum law law, const char *what, int64_t amount, int64_t 
 void *laws_call (struct calls_world *world, const struct calls_person *caller, uint32_t method, void *request);
 void *laws_must (struct calls_world *world, const struct calls_person *caller, uint32_t method, void *request);
 extern const char *laws_refusal;
+extern uint64_t laws_due_minor; /* of that refusal */
 
 const struct reservation *laws_get (struct calls_world *world, const struct id *id);
 /* The sum over all providers. */

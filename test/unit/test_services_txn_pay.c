@@ -90,6 +90,44 @@ static void test_services_txn__a_prepaid_part_is_not_booked_unpaid (void **state
     assert_string_equal (o->reply.reason, "NOT_PAID");
 }
 
+static void test_services_txn__what_is_due_counts_all_shards (void **state)
+{
+    (void) state;
+    const struct policy prepaid = {.has_prepaid = true, .prepaid = true};
+    const struct id provider = world_provider (w);
+    struct put_offer_request offer = world_offer_request (w, &provider);
+    offer.has_policy = true;
+    offer.policy = prepaid;
+    offer.price_minor = 70;
+    hall = world_put_offer (w, &offer);
+    sell_by (prepaid);
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_BOOK);
+    struct id id = world_id (w);
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_FAILED_PRECONDITION);
+    const struct txn_answer unpaid = {
+        o->reply.status, bytes_text (o->reply.reason), bytes_text (o->reply.message), o->reply.body};
+    struct txn_answer answers[] = {unpaid, unpaid}; /* as if a third shard had another band */
+
+    struct refusal refusal;
+    (void) world_call_as (
+        w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, txn_votes (answers, 2, 0, RULES_NEWEST, &arena));
+    assert_string_equal (w->reply.reason, "NOT_PAID");
+    assert_int_equal (codec_decode (&refusal_type, w->reply.body, CODEC_STRICT, &arena, &refusal, NULL), STATUS_OK);
+    assert_int_equal (refusal.due_minor, 1070);
+    assert_non_null (strstr (w->reply.message, "10.70 must be paid"));
+    assert_true (id_equal (&refusal.provider, &provider)); /* the first on the bill */
+    assert_int_equal (refusal.provider_due_minor, 70);
+
+    id = world_id (w); /* nobody is asked to pay for what cannot be had */
+    answers[1] =
+        (struct txn_answer){STATUS_FAILED_PRECONDITION, BYTES_LITERAL ("SOLD_OUT"), BYTES_LITERAL ("gone"), {0}};
+    (void) world_call_as (
+        w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, txn_votes (answers, 2, 0, RULES_NEWEST, &arena));
+    assert_string_equal (w->reply.reason, "SOLD_OUT");
+}
+
 static struct pay_bill_reply bill_in (struct world *world, const struct id *about)
 {
     struct pay_bill_request ask = {.about = *about};
@@ -511,6 +549,7 @@ int main (void)
         TEST (a_part_that_the_customer_drops_loses_its_agreed_price),
         TEST (a_withdrawal_counts_no_more_once_its_provider_is_back),
         TEST (a_prepaid_part_is_not_booked_unpaid),
+        TEST (what_is_due_counts_all_shards),
         TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),
         TEST (nobody_waits_for_what_cannot_be_a_part),

@@ -61,7 +61,9 @@ void pay_cancel_apply (struct service_call *call)
     if (!pay_open (call, &request->payment, &payment, &about) ||
         !pay_check_party (call, &about, &payment.provider, "payment"))
         return;
-    if (about.kind == BILL_KIND_RESERVATION && !reserve_deposit_may_cancel (call, &about.reservation, &payment))
+    if (about.kind == BILL_KIND_RESERVATION && /* a confirmation that is under way may rely on the payment */
+        ((about.reservation.has_whole && !reserve_parts_decided (call, &about.reservation.reservation)) ||
+            !reserve_deposit_may_cancel (call, &about.reservation, &payment)))
         return;
     const struct pay_step was = payment.step;
     bool had = payment.has_step;

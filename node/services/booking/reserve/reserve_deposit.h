@@ -18,7 +18,7 @@
 bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider);
 
-/* False after refusing (IN_DOUBT, WRONG_STATE) to cancel a payment on which a confirmation or an approval relies. */
+/* False after refusing (WRONG_STATE) to cancel a payment on which an approval relies. */
 bool reserve_deposit_may_cancel (
     struct service_call *call, const struct reservation *reservation, const struct payment *payment);
 

@@ -53,9 +53,12 @@ static bool price (struct service_call *call, const struct reservation *old, con
         .usual_terms = request->usual_terms,
         .withdrawal = (!request->guests_wish || PLANTED (LAW_6_WISH_IS_WITHDRAWAL)) &&
                       reserve_part_is_one_of_several (old, part)};
-    if (!reserve_bill_change (basket->bill, fees, moved) ||
-        (old->state == RESERVE_STATE_CONFIRMED && part->whole &&
-            !reserve_parts_move_fee (call, old, shares, fees.waived, moved)))
+    if (!reserve_bill_change (basket->bill, fees, moved))
+        return false;
+    if (shares->unpaid != NULL) /* the parts are not prepared, and so have no price */
+        return reserve_move_is_paid (call, moved, basket, shares->unpaid);
+    if (old->state == RESERVE_STATE_CONFIRMED && part->whole &&
+        !reserve_parts_move_fee (call, old, shares, fees.waived, moved))
         return false;
     moved->currency = shares->count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
                                         : shares->parts[0].currency;
@@ -296,7 +299,7 @@ static void move (struct service_call *call)
         return;
     if (!reserve_can_be_paid (call, &moved) || !is_no_dearer (call, &old, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !(request->as_if_paid && call->is_trial) &&
-            !reserve_move_is_paid (call, &moved, basket)))
+            !reserve_move_is_paid (call, &moved, basket, NULL)))
         return;
     for (size_t i = 0;
          old.state == RESERVE_STATE_CONFIRMED && moved.total_minor < old.total_minor && i < old.items_count; i++)

@@ -84,9 +84,12 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
     bool is_sale =
         call->method->number == METHOD_NUMBER_RESERVE_CREATE || call->method->number == METHOD_NUMBER_RESERVE_MOVE;
-    if (is_sale && !waits &&
-        (bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT")) ||
-            bytes_equal (votes.refused.reason, BYTES_LITERAL ("NOT_PAID")))) {
+    bool is_unpaid = bytes_equal (votes.refused.reason, BYTES_LITERAL ("NOT_PAID"));
+    struct refusal unpaid;
+    if (is_unpaid && call->rules >= RULES_6 &&
+        codec_decode (&refusal_type, votes.refused.body, CODEC_STRICT, call->arena, &unpaid, NULL) == STATUS_OK) {
+        shares->unpaid = service_clone (call, &unpaid, 1, 0, sizeof unpaid);
+    } else if (is_sale && !waits && (is_unpaid || bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT")))) {
         shares->lacks = service_clone (call, &votes.refused, 1, 0, sizeof votes.refused);
     } else if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
@@ -111,7 +114,9 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
 bool reserve_parts_lack_nothing (
     struct service_call *call, const struct reserve_shares *shares, const struct reservation *wanted)
 {
-    if (shares->lacks != NULL && reserve_units_check (call, wanted))
+    if ((shares->lacks != NULL || shares->unpaid != NULL) && !reserve_units_check (call, wanted))
+        return false;
+    if (shares->lacks != NULL)
         refuse_as_there (call, shares->lacks);
     return shares->lacks == NULL;
 }
@@ -219,6 +224,10 @@ bool reserve_parts_add (struct service_call *call, const struct reserve_shares *
 {
     size_t rates = reserve_parts_count_rates (reservation->rates_count, reservation->items_count);
     size_t lines = reservation->has_lines ? reservation->lines_count : rates;
+    if (shares->unpaid != NULL) {
+        reserve_refuse_unpaid (call, reservation, shares->unpaid);
+        return false;
+    }
     for (size_t i = 0; i < shares->parts_count; i++) {
         const struct reservation_part *part = &shares->parts[i];
         rates += reserve_parts_count_rates (part->rates_count, part->items_count);

@@ -24,7 +24,8 @@ struct reserve_shares {
     struct reserve_item *wanted;
     size_t wanted_count;
     bool sold_out;
-    const struct txn_refusal *lacks; /* another shard lacks inventory or a payment; or NULL */
+    const struct txn_refusal *lacks; /* another shard lacks inventory, or before version 6 a payment; or NULL */
+    const struct refusal *unpaid;    /* what is due in the others, which reserve_parts_add refuses; or NULL */
 };
 
 /* True when the items are on several shards, and no more than may take part: the others have to prepare theirs. */

@@ -5,7 +5,6 @@
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "schemas/formats/money.h"
-#include "node/services/booking/reserve/reserve_parts.h"
 
 static const char *money_text (struct service_call *call, uint64_t minor, struct bytes currency)
 {
@@ -29,52 +28,60 @@ static const char *describe_move (struct service_call *call, const struct reserv
         ", and the fee for the change is ", money_text (call, refusal->fee_minor, moved->currency), "; ", NULL);
 }
 
-static const char *describe_unpaid (
-    struct service_call *call, const struct reservation *reservation, bool moves, struct refusal *refusal)
+void reserve_unpaid_add (struct refusal *sum, const struct refusal *more)
 {
-    const char *due = money_text (call, refusal->due_minor, reservation->currency);
-    refusal->has_currency = true;
-    refusal->currency = reservation->currency;
-    if (!moves)
-        return service_text (call, due, " must be paid before this is booked: hold it, pay that, then confirm it", NULL,
-            NULL, NULL, NULL);
-    return service_text (call, describe_move (call, reservation, refusal), due,
-        " must be paid first; pay that amount for this booking, then move it again, or ask the provider to move it",
-        NULL, NULL, NULL);
+    if (sum->due_minor == 0)
+        *sum = *more;
+    else if (bytes_equal (sum->currency, more->currency))
+        sum->due_minor = amount_min (sum->due_minor + more->due_minor, MINOR_UNITS_MAX);
 }
 
-static bool check_paid (
-    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+static bool check_paid (struct service_call *call, const struct reservation *reservation,
+    const struct reserve_basket *basket, const struct refusal *elsewhere)
 {
     if (!reserve_can_be_paid (call, reservation)) /* a place from the waiting list has the prices of that day */
         return false;
     struct refusal refusal = reserve_unpaid (call, reservation, basket);
-    if (refusal.due_minor == 0)
+    refusal.has_currency = true;
+    refusal.currency = reservation->currency;
+    if (elsewhere != NULL)
+        reserve_unpaid_add (&refusal, elsewhere);
+    else if (refusal.due_minor == 0)
         return true;
-    const char *message = describe_unpaid (call, reservation, basket != NULL, &refusal);
+    const char *message =
+        service_text (call, basket != NULL && elsewhere == NULL ? describe_move (call, reservation, &refusal) : "",
+            money_text (call, refusal.due_minor, refusal.currency),
+            basket != NULL ? " must be paid first; pay that amount for this booking, then move it again, or ask the "
+                             "provider to move it"
+                           : " must be paid before this is booked: hold it, pay that, then confirm it",
+            NULL, NULL, NULL);
     service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID", message, &refusal);
     return false;
 }
 
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation)
 {
-    return check_paid (call, reservation, NULL);
+    return check_paid (call, reservation, NULL, NULL);
 }
 
-bool reserve_move_is_paid (
-    struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
+void reserve_refuse_unpaid (
+    struct service_call *call, const struct reservation *reservation, const struct refusal *elsewhere)
+{
+    (void) check_paid (call, reservation, NULL, elsewhere);
+}
+
+bool reserve_move_is_paid (struct service_call *call, const struct reservation *moved,
+    const struct reserve_basket *basket, const struct refusal *elsewhere)
 {
     struct reserve_basket priced = *basket; /* guests and extras count as added too */
     for (size_t i = 0; i < priced.count; i++)
         priced.adds[i] = priced.adds[i] || reserve_bill_adds (basket->bill, i);
-    return check_paid (call, moved, &priced);
+    return check_paid (call, moved, &priced, elsewhere);
 }
 
 bool reserve_deposit_may_cancel (
     struct service_call *call, const struct reservation *reservation, const struct payment *payment)
 {
-    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
-        return false;
     uint32_t items = reserve_items_at (call, reservation, &payment->provider);
     if (reservation->state != RESERVE_STATE_HELD || reservation->history[0].stage != RESERVE_STAGE_REQUESTED ||
         items == 0 || payment->state != PAY_STATE_AUTHORIZED ||
@@ -91,5 +98,5 @@ bool reserve_deposit_check_part (struct service_call *call, const struct txn_pre
 {
     if (request->hold)
         return !request->confirms || reserve_is_paid (call, part);
-    return request->has_present ? reserve_move_is_paid (call, part, basket) : reserve_is_paid (call, part);
+    return request->has_present ? reserve_move_is_paid (call, part, basket, NULL) : reserve_is_paid (call, part);
 }

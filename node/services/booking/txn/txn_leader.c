@@ -305,18 +305,37 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
     return count;
 }
 
-/* The first one; but what is sold out may be waited for, where nothing else is wrong. */
-static const struct txn_answer *refusal_of (const struct txn_answer *answers, size_t count)
+/* What is sold out may be waited for, where nothing else is wrong, and nobody is asked to pay in vain. */
+static int weight_of (const struct txn_answer *answer, uint64_t rules)
+{
+    if (answer->status == STATUS_OK)
+        return 0;
+    if (rules >= RULES_6 && bytes_equal (answer->reason, BYTES_LITERAL ("NOT_PAID")))
+        return 1;
+    return bytes_equal (answer->reason, BYTES_LITERAL ("SOLD_OUT")) ? 2 : 3;
+}
+
+/* The first of the weightiest. */
+static const struct txn_answer *refusal_of (const struct txn_answer *answers, size_t count, uint64_t rules)
 {
     const struct txn_answer *found = NULL;
-    for (size_t i = 0; i < count; i++) {
-        bool sold_out = bytes_equal (answers[i].reason, BYTES_LITERAL ("SOLD_OUT"));
-        if (answers[i].status != STATUS_OK && (found == NULL || !sold_out))
+    for (size_t i = 0; i < count; i++)
+        if (weight_of (&answers[i], rules) > (found != NULL ? weight_of (found, rules) : 0))
             found = &answers[i];
-        if (found == &answers[i] && !sold_out)
-            break;
-    }
     return found;
+}
+
+/* The first refusal's body, with the amounts that are due in the later shards. */
+static struct bytes sum_unpaid (const struct txn_answer *first, const struct txn_answer *end, struct arena *arena)
+{
+    struct refusal sum, next;
+    if (codec_decode (&refusal_type, first->body, CODEC_STRICT, arena, &sum, NULL) != STATUS_OK)
+        return first->body;
+    for (const struct txn_answer *answer = first + 1; answer < end; answer++)
+        if (answer->status != STATUS_OK &&
+            codec_decode (&refusal_type, answer->body, CODEC_STRICT, arena, &next, NULL) == STATUS_OK)
+            reserve_unpaid_add (&sum, &next);
+    return txn_encode (arena, &refusal_type, &sum);
 }
 
 struct bytes txn_votes (
@@ -324,11 +343,13 @@ struct bytes txn_votes (
 {
     struct txn_votes votes = {
         .has_version = version > 0, .version = version, .parts = txn_room (arena, count * sizeof *votes.parts)};
-    const struct txn_answer *refused = refusal_of (answers, count);
+    const struct txn_answer *refused = refusal_of (answers, count, rules);
     if (refused != NULL) {
         votes.has_refused = true;
         votes.refused = (struct txn_refusal){
             .status = refused->status, .reason = refused->reason, .message = refused->message, .body = refused->body};
+        if (rules >= RULES_6 && bytes_equal (refused->reason, BYTES_LITERAL ("NOT_PAID")))
+            votes.refused.body = sum_unpaid (refused, answers + count, arena);
     }
     for (size_t i = 0; i < count && refused == NULL; i++) {
         struct txn_prepare_reply reply;
