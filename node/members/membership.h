@@ -25,6 +25,7 @@ struct peer_state {
     bool awaited;                        /* ... and may become this node's: a replacement waits for a new folder */
     struct id seen;                      /* ... namely this one */
     uint64_t told_ms;                    /* when it was last told so */
+    uint64_t sought_until_ms;            /* a removed node is looked for until then, to be told */
     uint64_t denied_since_ms, denied_ms; /* when it first and last said that of this node; 0: never */
     uint64_t dialled_ms;                 /* when it was last looked for at another address, or reached */
     bool elsewhere;                      /* at that which it has told itself */

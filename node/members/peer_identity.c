@@ -71,8 +71,10 @@ static void tell_impostor (struct membership *membership, uint32_t node, const s
     if (left || row != NULL) /* zero: the next one, or nobody's any more */
         notice.known = !left && row->has_folder ? row->folder : (struct id){{0}};
     notice.has_removed = notice.removed = left && core->rules >= RULES_6;
-    if (left) /* it was away when it was removed, and knows nothing of it */
+    if (left) { /* it was away when it was removed, and knows nothing of it */
         roster_dial_left (membership, node);
+        peer->sought_until_ms = core->now_ms + 2 * (uint64_t) TELL_MS;
+    }
     uint8_t *room =
         transport_reserve (core->transport, node, TRANSPORT_NOW, TRANSPORT_NOTICES, FOLDER_NOTICE_ENCODED_MAX);
     if (room == NULL)

@@ -179,7 +179,8 @@ void whereabouts_tick (struct membership *membership)
 {
     const struct core *core = membership->core;
     for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
-        if (node == core->config.node || core->config.nodes.nodes[node - 1].left)
+        if (node == core->config.node ||
+            (core->config.nodes.nodes[node - 1].left && core->now_ms >= membership->peers[node].sought_until_ms))
             continue;
         take_answer (membership, node);
         look_for (membership, node);

@@ -292,6 +292,67 @@ static void slow_name (void)
     await (is_ready, &fleet.nodes[3], "a start without node 1");
 }
 
+/* ---- a node is removed while it is down, and comes back where the others do not dial */
+
+static void *remove_last (void *unused)
+{
+    struct sim_client client;
+    sim_client_open (&client);
+    if (!sim_client_insist (&client, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &(struct remove_node_request){.node = 4}))
+        sim_fail ("the node cannot be removed: %s", client.answer.message);
+    maitre_reply_destroy (&client.reply);
+    maitre_destroy (&client.handle);
+    return unused;
+}
+
+static bool is_removed (const struct fleet_node *node)
+{
+    return placement_member_state (history_placement (), node->number) == STANDING_LEFT;
+}
+
+static bool is_retired (const struct fleet_node *node)
+{
+    return node->retired;
+}
+
+static struct fleet_node *remove_unawares (void)
+{
+    struct fleet_node *away = &fleet.nodes[4];
+    found (4, 3);
+    away->held_down = true;
+    node_kill (away);
+    os_call (fleet.clients, remove_last, NULL);
+    await (is_removed, away, "the removal");
+    FOR_EACH_NODE (node)
+        if (node != away) {
+            await_health ();
+            node_kill (node);
+        }
+    await_health ();
+    away->held_down = false;
+    return away;
+}
+
+static void removed_named (void)
+{
+    fleet.named = true;
+    struct fleet_node *node = remove_unawares ();
+    node_start (node);
+    await (is_retired, node, "its stop");
+}
+
+static void removed_moved (void)
+{
+    struct fleet_node *node = remove_unawares ();
+    struct disk *old = fleet_disk (node);
+    node->machine = fleet_spare_machine ();
+    disk_place (fleet_disk (node), FLEET_DATA, disk_clone (disk_find (old, NULL, FLEET_DATA), false));
+    disk_place (fleet_disk (node), FLEET_CONFIG, disk_clone (disk_find (old, NULL, FLEET_CONFIG), false));
+    fleet_write_config (node);
+    node_start (node);
+    await (is_retired, node, "its stop");
+}
+
 int main (int argc, char **argv)
 {
     static const struct {
@@ -299,7 +360,7 @@ int main (int argc, char **argv)
         void (*run) (void);
     } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
         {"replaced_state", replaced_state}, {"system_outcome", system_outcome}, {"majority_lost", majority_lost},
-        {"slow_name", slow_name}};
+        {"slow_name", slow_name}, {"removed_named", removed_named}, {"removed_moved", removed_moved}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;

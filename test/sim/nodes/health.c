@@ -35,8 +35,10 @@ uint32_t health_fewest_voters (void)
 
 static const char *node_obstacle (const struct fleet_node *node)
 {
-    if (node->retired || placement_member_state (history_placement (), node->number) == STANDING_LEFT)
+    if (node->retired)
         return NULL;
+    if (placement_member_state (history_placement (), node->number) == STANDING_LEFT)
+        return node->held_down || node->is_lost ? NULL : "was removed, and has not stopped";
     if (!node_is_awake (node) || node->stopping)
         return "is down";
     const struct core *core = &node->engine->core;
