@@ -77,7 +77,7 @@ static enum task_end report_lost (const struct stripe *stripe, const struct mait
 {
     struct run *run = stripe->run;
     const struct maitre_id named = metadata_id (intent, "payment"), about = metadata_id (intent, "about");
-    char currency[4] = "", amount[MONEY_TEXT_SIZE], booking[REFERENCE_LEN + 1] = "?", problem[WORKER_ERROR_SIZE];
+    char currency[4] = "", amount[MONEY_TEXT_SIZE], booking[REFERENCE_LEN + 1] = "", problem[WORKER_ERROR_SIZE];
     const char *code = stripe_text (intent, "currency");
     if (!maitre_id_equal (&named, id) || amount_taken (intent) == 0 || strlen (code) != 3)
         return TASK_DONE;
@@ -93,9 +93,9 @@ static enum task_end report_lost (const struct stripe *stripe, const struct mait
         memcpy (booked.b, about.b, sizeof booked.b);
         reference_write (&booked, booking);
     }
-    snprintf (problem, sizeof problem,
-        "A restore lost this card payment of %s (booking %s, %.40s). Retrying it refunds it.",
-        money_show (lost.amount_minor, currency, amount), booking, lost.reference);
+    snprintf (problem, sizeof problem, "A restore lost this card payment of %s (%s%s, %.40s). Retrying it refunds it.",
+        money_show (lost.amount_minor, currency, amount), *booking != '\0' ? "booking " : "top-up or unknown booking",
+        booking, lost.reference);
     struct maitred_pay_report_request report = {
         .payment = *id, .step = 1, .result = MAITRED_PAY_RESULT_AGAIN, .problem = problem, .lost = &lost};
     if (maitred_pay_report (run->client, &report, NULL, NULL) != MAITRE_OK)
