@@ -215,15 +215,14 @@ bool reserve_pays_first (struct service_call *call, const struct reservation *re
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation);
 
-/* Refuses with the sum of what is due here and what other shards have refused it for. */
-void reserve_refuse_unpaid (
+/* The same where other shards may have refused it as unpaid. With `elsewhere`, it always refuses, with the sum. */
+bool reserve_joint_is_paid (
     struct service_call *call, const struct reservation *reservation, const struct refusal *elsewhere);
 
 /* Adds one NOT_PAID refusal to another, whose provider stays the first to pay. Currencies are not mixed. */
 void reserve_unpaid_add (struct refusal *sum, const struct refusal *more);
 
-/* reserve_is_paid for a move to the basket's items. A provider to whose items it adds nothing need not be paid. With
- * `elsewhere`, it always refuses. */
+/* reserve_joint_is_paid for a move to the basket's items. A provider to whose items it adds nothing need not be paid. */
 struct reserve_basket;
 bool reserve_move_is_paid (struct service_call *call, const struct reservation *moved,
     const struct reserve_basket *basket, const struct refusal *elsewhere);

@@ -264,7 +264,7 @@ void reserve_create_apply (struct service_call *call)
         reservation.hold_expires_ms = call->time_ms + hold_ttl_ms (request, basket, &shares, &cut);
     reserve_bill_put (basket->bill, &reservation);
     if (!reserve_parts_add (call, &shares, &reservation) || !reserve_can_be_paid (call, &reservation) ||
-        (state == RESERVE_STATE_CONFIRMED && !reserve_is_paid (call, &reservation)))
+        (state == RESERVE_STATE_CONFIRMED && !reserve_joint_is_paid (call, &reservation, shares.unpaid)))
         return;
     limit_request (call, basket, &reservation, &cut);
     if (request->has_expected_total_minor &&

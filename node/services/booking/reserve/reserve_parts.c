@@ -86,7 +86,7 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
         call->method->number == METHOD_NUMBER_RESERVE_CREATE || call->method->number == METHOD_NUMBER_RESERVE_MOVE;
     bool is_unpaid = bytes_equal (votes.refused.reason, BYTES_LITERAL ("NOT_PAID"));
     struct refusal unpaid;
-    if (is_unpaid && call->rules >= RULES_6 &&
+    if (is_unpaid && call->rules >= RULES_6 && (is_sale || call->method->number == METHOD_NUMBER_RESERVE_CONFIRM) &&
         codec_decode (&refusal_type, votes.refused.body, CODEC_STRICT, call->arena, &unpaid, NULL) == STATUS_OK) {
         shares->unpaid = service_clone (call, &unpaid, 1, 0, sizeof unpaid);
     } else if (is_sale && !waits && (is_unpaid || bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT")))) {
@@ -224,10 +224,6 @@ bool reserve_parts_add (struct service_call *call, const struct reserve_shares *
 {
     size_t rates = reserve_parts_count_rates (reservation->rates_count, reservation->items_count);
     size_t lines = reservation->has_lines ? reservation->lines_count : rates;
-    if (shares->unpaid != NULL) {
-        reserve_refuse_unpaid (call, reservation, shares->unpaid);
-        return false;
-    }
     for (size_t i = 0; i < shares->parts_count; i++) {
         const struct reservation_part *part = &shares->parts[i];
         rates += reserve_parts_count_rates (part->rates_count, part->items_count);

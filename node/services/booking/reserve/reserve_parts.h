@@ -25,7 +25,7 @@ struct reserve_shares {
     size_t wanted_count;
     bool sold_out;
     const struct txn_refusal *lacks; /* another shard lacks inventory, or before version 6 a payment; or NULL */
-    const struct refusal *unpaid;    /* what is due in the others, which reserve_parts_add refuses; or NULL */
+    const struct refusal *unpaid;    /* what is due in the others, for reserve_joint_is_paid; or NULL */
 };
 
 /* True when the items are on several shards, and no more than may take part: the others have to prepare theirs. */

@@ -64,10 +64,10 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
     return check_paid (call, reservation, NULL, NULL);
 }
 
-void reserve_refuse_unpaid (
+bool reserve_joint_is_paid (
     struct service_call *call, const struct reservation *reservation, const struct refusal *elsewhere)
 {
-    (void) check_paid (call, reservation, NULL, elsewhere);
+    return check_paid (call, reservation, NULL, elsewhere);
 }
 
 bool reserve_move_is_paid (struct service_call *call, const struct reservation *moved,

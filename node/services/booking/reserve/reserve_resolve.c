@@ -142,7 +142,7 @@ static void confirm_spread (struct service_call *call, const struct reservation 
         return;
     }
     if (!is_for_sale (call, held, &confirmed) || !reserve_parts_add (call, &shares, &confirmed) ||
-        !reserve_is_paid (call, &confirmed))
+        !reserve_joint_is_paid (call, &confirmed, shares.unpaid))
         return;
     reserve_keep_note (call, held, &confirmed);
     reserve_confirm_held (call, held, &confirmed);
@@ -157,7 +157,7 @@ static void confirm_deposits (struct service_call *call, const struct reservatio
     size_t count = reserve_deposit_all_items (call, held, &items);
     confirmed.total_minor -= reserve_parts_total (held);
     if (reserve_parts_open_move (call, held, true, items, count, &shares) &&
-        reserve_parts_add (call, &shares, &confirmed) && reserve_is_paid (call, &confirmed))
+        reserve_parts_add (call, &shares, &confirmed) && reserve_joint_is_paid (call, &confirmed, shares.unpaid))
         reserve_confirm_held (call, held, &confirmed);
 }
 
