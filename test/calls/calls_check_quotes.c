@@ -1,4 +1,6 @@
 /* Invariant 7 of calls.h: a quote says what the call that follows it does. */
+#include <stdlib.h>
+
 #include "node/services/rules.h"
 #include "test/calls/calls.h"
 
@@ -122,6 +124,24 @@ static bool is_same_refusal (const struct services_reply *a, const struct servic
            bytes_equal (a->body, b->body);
 }
 
+/* A refusal that names an item and an offer means the same one. */
+static void check_blame (struct calls_world *world, const struct calls_call *call, const struct id *id)
+{
+    const struct reserve_create_request *create = call->request;
+    const struct reserve_move_request *move = call->request;
+    const bool moves = call->method->request == &reserve_move_request_type;
+    const struct reserve_item *items = moves ? move->items : create->items;
+    struct refusal refusal;
+    if (codec_decode (&refusal_type, call->reply.body, CODEC_STRICT, &world->step_arena, &refusal, NULL) != STATUS_OK ||
+        !refusal.has_offer || refusal.field.len <= strlen ("items[") ||
+        memcmp (refusal.field.data, "items[", strlen ("items[")) != 0 ||
+        services_rules (&calls_shard_of (world, id)->state) < RULES_6)
+        return;
+    const size_t i = strtoul ((const char *) refusal.field.data + strlen ("items["), NULL, 10);
+    if (i >= (moves ? move->items_count : create->items_count) || !id_equal (&items[i].offer, &refusal.offer))
+        calls_fail ("a refusal names another item than that of its offer", id);
+}
+
 static void check_reservation (struct calls_world *world, const struct calls_call *quote, const struct calls_call *call,
     const struct id *id, uint64_t fee_before)
 {
@@ -136,6 +156,7 @@ static void check_reservation (struct calls_world *world, const struct calls_cal
     if (quote->reply.status != STATUS_OK || call->reply.status != STATUS_OK) {
         if (!is_same_refusal (&quote->reply, &call->reply))
             calls_fail ("a call and its quote are not refused alike", id);
+        check_blame (world, call, id);
         return;
     }
     const struct reserve_quote_reply *quoted = decode_reply (world, quote);

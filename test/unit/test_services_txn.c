@@ -487,6 +487,59 @@ static void test_services_txn__nine_shards_are_too_many (void **state)
     w->config.shard_count = WORLD_SHARDS;
 }
 
+static void assert_blames (const char *field)
+{
+    struct refusal refusal;
+    assert_int_equal (codec_decode (&refusal_type, w->reply.body, CODEC_STRICT, &arena, &refusal, NULL), STATUS_OK);
+    assert_int_equal (refusal.field.len, strlen (field));
+    assert_memory_equal (refusal.field.data, field, strlen (field));
+}
+
+static void test_services_txn__a_refusal_counts_the_items_as_they_were_sent (void **state)
+{
+    (void) state;
+    for (size_t wrong = 0; wrong < 4; wrong++) {
+        struct reserve_item items[4];
+        struct reserve_create_request request = both (items, RESERVE_MODE_BOOK);
+        request.items_count = 4;
+        items[2] = (struct reserve_item){.offer = hall, .first = 2};
+        items[3] = (struct reserve_item){.offer = music, .first = 2};
+        items[wrong].has_people = items[wrong].has_adults = true;
+        items[wrong].people = 1;
+        items[wrong].adults = 2;
+        struct id id = world_id (w);
+        struct txn_ask ask = prepare (&request, &id, 1);
+        if (deliver (o, &ask) == STATUS_OK) { /* its nights are needed again */
+            struct txn_ask end = txn_give_up (&w->config, &ask.about, 1, 1, &arena);
+            struct bytes votes = vote ();
+            assert_int_equal (deliver (o, &end), STATUS_OK);
+            (void) world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, votes);
+        } else {
+            (void) world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &id, &request, vote ());
+        }
+        char field[] = "items[0].adults";
+        field[strlen ("items[")] = (char) ('0' + wrong);
+        assert_blames (field);
+    }
+}
+
+static void test_services_txn__a_desk_is_told_the_index_among_its_own_items (void **state)
+{
+    (void) state;
+    const struct id band = world_provider (w);
+    const struct principal desk = world_principal (300, ROLE_STAFF);
+    world_member (w, &band, &desk, MEMBER_ROLE_STAFF);
+    music = world_offer (w, &band, 1);
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_BOOK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request), STATUS_OK);
+    items[1].has_rate_plan = true;
+    items[1].rate_plan = BYTES_LITERAL ("none");
+    (void) world_call (w, METHOD_NUMBER_RESERVE_MOVE, &desk,
+        &(struct reserve_move_request){.reservation = request.reservation, .items = &items[1], .items_count = 1});
+    assert_blames ("items[0].rate_plan");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_txn__##name, setup, teardown)
 
 int main (void)
@@ -512,6 +565,8 @@ int main (void)
         TEST (who_has_come_to_one_of_them_does_not_cancel),
         TEST (an_id_that_is_prepared_is_not_given_again),
         TEST (a_part_does_not_give_way_to_another_booking),
+        TEST (a_refusal_counts_the_items_as_they_were_sent),
+        TEST (a_desk_is_told_the_index_among_its_own_items),
         TEST (nine_shards_are_too_many),
         TEST (a_closure_and_a_change_of_vat_wait_for_a_prepared_part),
     };

@@ -14,12 +14,16 @@ bool pricing_item_has_choices (const struct reserve_item *item)
            item->has_agreed_price_minor || item->has_tax_exempt;
 }
 
-static void refuse (
-    struct service_call *call, enum status status, const char *reason, const char *message, size_t i, const char *name)
+static void refuse (struct service_call *call, enum status status, const char *reason, const char *message,
+    const struct reserve_item *item, size_t i, const char *name)
 {
     char index[8];
     (void) snprintf (index, sizeof index, "%u", (unsigned) i);
-    service_refuse_field (call, status, reason, message, service_text (call, "items[", index, "].", name, NULL, NULL));
+    service_refuse (call, status, reason, message,
+        &(struct refusal){.has_field = true,
+            .field = bytes_text (service_text (call, "items[", index, "].", name, NULL, NULL)),
+            .has_offer = call->rules >= RULES_6,
+            .offer = item->offer});
 }
 
 /* ---- what it takes over */
@@ -78,7 +82,7 @@ static bool check_guests (struct service_call *call, struct reserve_item *item, 
     else if (!item->has_adults && children > 0 && item->people <= children)
         message = "children need an adult; give the number of adults";
     if (message != NULL) {
-        refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS", message, i, "adults");
+        refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS", message, item, i, "adults");
         return false;
     }
     if (item->has_adults) {
@@ -94,7 +98,7 @@ static bool check_extras (struct service_call *call, const struct reserve_item *
         for (size_t b = 0; b < a; b++)
             if (bytes_equal (item->extras[a].code, item->extras[b].code)) {
                 refuse (call, STATUS_INVALID_ARGUMENT, "BAD_EXTRA",
-                    "an extra is listed twice; list it once, with a quantity", i, "extras");
+                    "an extra is listed twice; list it once, with a quantity", item, i, "extras");
                 return false;
             }
     return true;
@@ -131,7 +135,8 @@ static bool check_authority (struct service_call *call, const struct reservation
     }
     if (item->has_agreed_price_minor && !has_agreed (old, item)) {
         refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only the provider's owner and staff agree a price; leave it out, or ask them", i, "agreed_price_minor");
+            "only the provider's owner and staff agree a price; leave it out, or ask them", item, i,
+            "agreed_price_minor");
         return false;
     }
     /* The customer keeps the agreed price on the nights that they keep, and gets it on no others. */
@@ -147,7 +152,7 @@ static bool check_exempt (
     uint64_t had = before != NULL ? before->tax_exempt : 0;
     if (item->tax_exempt > had && !pricing_is_desk (call, &item->offer)) {
         refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only the provider's owner and staff exempt a guest from city tax; leave it out, or ask them", i,
+            "only the provider's owner and staff exempt a guest from city tax; leave it out, or ask them", item, i,
             "tax_exempt");
         return false;
     }
@@ -155,8 +160,8 @@ static bool check_exempt (
         return false;
     if (item->tax_exempt > amount_max (had, item->people)) {
         refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS",
-            "more guests are exempt from city tax than the item has; give the number of guests, or exempt fewer", i,
-            "tax_exempt");
+            "more guests are exempt from city tax than the item has; give the number of guests, or exempt fewer", item,
+            i, "tax_exempt");
         return false;
     }
     item->tax_exempt = amount_min (item->has_tax_exempt ? item->tax_exempt : had, item->people);

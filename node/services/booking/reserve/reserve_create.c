@@ -190,7 +190,7 @@ static bool divide_agreed_total (struct service_call *call, const struct reserve
     return true;
 }
 
-void reserve_create_apply (struct service_call *call)
+static void create (struct service_call *call)
 {
     const struct reserve_create_request *request = call->request;
     struct reserve_shares shares;
@@ -287,4 +287,11 @@ void reserve_create_apply (struct service_call *call)
     if (waits || state == RESERVE_STATE_HELD)
         hold_add (call, &reservation);
     reserve_answer_hold (call, &reservation, cut);
+}
+
+void reserve_create_apply (struct service_call *call)
+{
+    const struct reserve_create_request *request = call->request;
+    create (call);
+    reserve_parts_renumber (call, request->items, request->items_count, 0);
 }

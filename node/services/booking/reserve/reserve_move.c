@@ -247,7 +247,8 @@ static bool is_no_dearer (struct service_call *call, const struct reservation *o
     return false;
 }
 
-static void move (struct service_call *call)
+/* added: how many items of other providers the sale has before those of the request. */
+static void replace_items (struct service_call *call, size_t *added)
 {
     const struct reserve_move_request *request = call->request;
     const struct reserve_item *items;
@@ -270,8 +271,10 @@ static void move (struct service_call *call)
     basket->promotion_offer = request->items[0].offer;
     basket->withdrawn = old.withdrawn;
     basket->withdrawn_count = old.withdrawn_count;
-    if (!gather (call, &old, &part, &items, &count) ||
-        !reserve_parts_open_move (call, &old, part.whole, items, count, &shares) ||
+    if (!gather (call, &old, &part, &items, &count))
+        return;
+    *added = count - request->items_count;
+    if (!reserve_parts_open_move (call, &old, part.whole, items, count, &shares) ||
         !reserve_basket_open (call, shares.items, shares.count, &old, basket))
         return;
     shares.items = basket->items;
@@ -327,6 +330,14 @@ static void move (struct service_call *call)
     if (old.state == RESERVE_STATE_HELD)
         hold_add (call, &moved);
     reserve_answer_hold (call, &moved, cut);
+}
+
+static void move (struct service_call *call)
+{
+    const struct reserve_move_request *request = call->request;
+    size_t added = 0;
+    replace_items (call, &added);
+    reserve_parts_renumber (call, request->items, request->items_count, added);
 }
 
 static void move_with_room (struct service_call *call)

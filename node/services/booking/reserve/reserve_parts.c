@@ -1,5 +1,7 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 
+#include <stdio.h>
+
 #include "node/services/base/rights.h"
 #include "node/services/base/rows.h"
 #include "node/services/accounts/contact/contact.h"
@@ -119,6 +121,32 @@ bool reserve_parts_lack_nothing (
     if (shares->lacks != NULL)
         refuse_as_there (call, shares->lacks);
     return shares->lacks == NULL;
+}
+
+void reserve_parts_renumber (struct service_call *call, const struct reserve_item *sent, size_t count, size_t added)
+{
+    static const char start[] = "items[";
+    struct refusal refusal;
+    if (call->rules < RULES_6 || !call->answered || call->damaged || call->reply->status == STATUS_OK ||
+        codec_decode (&refusal_type, call->reply->body, CODEC_STRICT, call->arena, &refusal, NULL) != STATUS_OK ||
+        !refusal.has_offer || refusal.field.len < sizeof start ||
+        memcmp (refusal.field.data, start, strlen (start)) != 0)
+        return;
+    char *field = service_zero (call, refusal.field.len + 1), *rest = field + strlen (start), digits[8];
+    memcpy (field, refusal.field.data, refusal.field.len);
+    size_t index = 0;
+    for (; *rest >= '0' && *rest <= '9'; rest++)
+        index = 10 * index + (size_t) (*rest - '0');
+    const uint32_t shard = reserve_parts_shard_of (call, &refusal.offer);
+    refusal.field = BYTES_LITERAL ("items");
+    for (size_t i = 0, in_shard = added; i < count; i++)
+        if ((call->prepared.len == 0 || reserve_parts_shard_of (call, &sent[i].offer) == shard) &&
+            in_shard++ == index) {
+            (void) snprintf (digits, sizeof digits, "%u", (unsigned) i);
+            refusal.field = bytes_text (service_text (call, start, digits, rest, NULL, NULL, NULL));
+        }
+    call->answered = false;
+    service_refuse (call, call->reply->status, call->reply->reason, call->reply->message, &refusal);
 }
 
 void reserve_parts_doubt (struct service_call *call)

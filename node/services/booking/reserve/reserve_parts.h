@@ -44,7 +44,11 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
 bool reserve_parts_lack_nothing (
     struct service_call *call, const struct reserve_shares *shares, const struct reservation *wanted);
 
-/* The same for what is moved. Where the caller has only a part of the reservation, the parts in other shards stay as they are. */
+/* A refusal's "items[N]" counts only one shard's items if others were asked, and includes `added` ones that the caller did
+ * not send. Makes it count those that were sent. Any other answer stays. */
+void reserve_parts_renumber (struct service_call *call, const struct reserve_item *sent, size_t count, size_t added);
+
+/* reserve_parts_open for what is moved. Where the caller has only a part of the reservation, the parts in other shards stay as they are. */
 bool reserve_parts_open_move (struct service_call *call, const struct reservation *old, bool whole,
     const struct reserve_item *items, size_t count, struct reserve_shares *shares);
 

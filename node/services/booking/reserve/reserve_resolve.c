@@ -203,6 +203,7 @@ void reserve_confirm_apply (struct service_call *call)
     }
     if (request->has_items && held.has_parts) {
         confirm_spread (call, &held);
+        reserve_parts_renumber (call, request->items, request->items_count, 0);
         return;
     }
     if (reserve_deposit_is_elsewhere (&held)) {
