@@ -99,6 +99,17 @@ waits_for() { maitre node list --node 1 | grep -q "waits: node $1 has not answer
 
 newest() { find "$CLUSTER" -maxdepth 1 -name 'node-*.conf' | sed -E 's/.*node-([0-9]+).conf/\1/' | sort -n | tail -n 1; }
 
+has_stopped() { cluster status | grep -qE "^$1 +- +stopped"; }
+
+@test "scripts/cluster forgets a node that was removed without it" {
+  cluster add
+  maitre node remove "$(newest)"
+  until_true 30 has_stopped "$(newest)"
+  until_true 30 settled
+  cluster remove "$(newest)"
+  cluster wait
+}
+
 # bats test_tags=long
 @test "the newcomer dies while it makes its replicas, and goes on when it is started again" {
   local point
