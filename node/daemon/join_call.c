@@ -161,7 +161,9 @@ bool join_call (const struct invitation_text *invitation, const struct join_requ
             return outcome == ANSWERED;
         if (outcome == NOT_YET) {
             if (!waits)
-                fputs ("maitred: another node joins or leaves: this one waits for its turn\n", stderr);
+                fputs ("maitred: another change of the cluster is under way (see maitre cluster status): this node "
+                       "waits for its turn\n",
+                    stderr);
             waits = true;
             i = 0;
             if (!renew_request (journal, folder))

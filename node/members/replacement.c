@@ -87,8 +87,8 @@ static bool may_replace (const struct membership *membership, uint32_t node, str
     const struct core *core = membership->core;
     if (node > core->config.nodes.node_count || core->config.nodes.nodes[node - 1].left) {
         objection->reason = "NO_SUCH_NODE";
-        snprintf (objection->text, sizeof objection->text, "the cluster has nodes 1 to %u: name one of those",
-            core->config.nodes.node_count);
+        snprintf (objection->text, sizeof objection->text,
+            "the cluster has no node %u: maitre node list shows its nodes", node);
         return false;
     }
     if (node == core->config.node || runs_as_known (membership, node)) {
