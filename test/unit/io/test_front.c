@@ -443,6 +443,15 @@ static zsock_t *dial_curve (const struct front *front, const struct curve_pair *
     return client;
 }
 
+/* Once its handshake has failed, a socket has no connection, and a blocking send would never return. */
+static void try_call (zsock_t *client, uint64_t call)
+{
+    uint8_t header[256];
+    size_t len = make_header (call, header, sizeof header);
+    if (zmq_send (zsock_resolve (client), header, len, ZMQ_SNDMORE | ZMQ_DONTWAIT) >= 0)
+        (void) zmq_send (zsock_resolve (client), "let me in", strlen ("let me in"), ZMQ_DONTWAIT);
+}
+
 static void test_front__curve_admits_listed_keys_only (void **state)
 {
     (void) state;
@@ -457,8 +466,8 @@ static void test_front__curve_admits_listed_keys_only (void **state)
     assert_int_equal (zap_allow (zap, ZAP_PEER, stranger.public_key, "3"), STATUS_OK);
     zsock_t *bad = dial_curve (front, &stranger, &server);
     zsock_t *plain = dial (front, ZMQ_DEALER);
-    send_call (bad, 1, "let me in");
-    send_call (plain, 2, "me too");
+    try_call (bad, 1);
+    try_call (plain, 2);
     zsock_t *good = dial_curve (front, &friend, &server);
     send_call (good, 3, "hello");
     struct front_request request;
