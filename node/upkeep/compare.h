@@ -3,7 +3,8 @@
  *   PROPOSING    It logs a marker. Each replica that applies the marker hashes its state as of that entry (shard_compare.c).
  *   COLLECTING   It asks every voter for its hash until each has one or will have none, and judges them (compare_verdict.h).
  *   NOTIFYING    It sends each voter its result, which that node reports in its condition. One voter may be told to refill
- *                its replica. That voter first saves its rows, while the leader repeats the request.
+ *                its replica. That voter first saves its rows, while the leader repeats the request. A leader that differs
+ *                itself waits for its handover, so that the caller asks the next leader, which can refill it.
  *
  * Module: node/upkeep, not pure. Thread safety: the reactor's thread alone, apart from the keeper's job. All zeros is the
  * initial state.

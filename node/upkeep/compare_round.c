@@ -308,12 +308,31 @@ static bool has_same_members (const struct compare_round *round, const struct re
     return same;
 }
 
+/* Whether the caller would hear that a replica differs and is not refilled. An operator who keeps a replica asks again
+ * anyway, until all are equal. */
+static bool lacks_refill (const struct compare_round *round)
+{
+    bool lacks = round->call != 0 && round->keep_node == 0 && round->verdict.outcome == COMPARE_OUTCOME_DIFFERS;
+    for (size_t i = 0; i < round->count; i++)
+        lacks = lacks && round->voters[i].kept_folder == 0;
+    return lacks;
+}
+
+/* A leader that differs hands over, and only its successor can refill it. */
+static bool awaits_handover (const struct core *core, const struct compare_round *round)
+{
+    for (size_t i = 0; i < round->count; i++)
+        if (round->votes[i].leads && round->verdict.differs[i])
+            return lacks_refill (round) && !is_given_up (core, round, &round->voters[i]);
+    return false;
+}
+
 static void step_round (struct upkeep *upkeep, struct compare_round *round)
 {
     struct replica *replica = replica_of (upkeep->core, round->shard);
     struct shard_status status;
     if (!leads (replica, &status) || status.term != round->term || !has_same_members (round, replica)) {
-        if (round->phase == COMPARE_NOTIFYING) /* the leader may have refilled its own replica */
+        if (round->phase == COMPARE_NOTIFYING && !lacks_refill (round))
             finish_round (upkeep, round);
         else
             abandon_round (upkeep, round);
@@ -327,7 +346,7 @@ static void step_round (struct upkeep *upkeep, struct compare_round *round)
         propose_marker (upkeep, round, replica);
     if (round->phase == COMPARE_COLLECTING && poll_voters (upkeep, round))
         judge (upkeep->core, round);
-    if (round->phase == COMPARE_NOTIFYING && poll_voters (upkeep, round))
+    if (round->phase == COMPARE_NOTIFYING && poll_voters (upkeep, round) && !awaits_handover (upkeep->core, round))
         finish_round (upkeep, round);
 }
 

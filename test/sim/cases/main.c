@@ -6,6 +6,7 @@
 #include "node/upkeep/health_watch.h"
 #include "schemas/generated/methods.h"
 #include "test/sim/workload/client.h"
+#include "test/sim/workload/operator.h"
 
 #define PATIENCE_US (60 * SIM_SECOND)
 
@@ -143,16 +144,21 @@ static bool copy_first_row (void *argument, struct bytes key, struct bytes value
     return false;
 }
 
+static void mark_corrupt (struct fleet_node *node)
+{
+    struct core *core = &node->engine->core;
+    replica_step (core, core->replicas[1], &(struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
+}
+
 /* The first row is the shard's bookkeeping, which every write patches. */
 static void corrupt_rows (struct fleet_node *node)
 {
-    struct core *core = &node->engine->core;
-    struct state *state = &core->replicas[1]->state;
+    struct state *state = &node->engine->core.replicas[1]->state;
     struct row_copy row = {.value_len = 1};
     state_scan (state, BYTES_LITERAL (""), BYTES_LITERAL ("\xff"), false, copy_first_row, &row);
     row.value[row.value_len - 1] ^= 1;
     state_put (state, bytes_of (row.key, row.key_len), bytes_of (row.value, row.value_len));
-    replica_step (core, core->replicas[1], &(struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
+    mark_corrupt (node);
 }
 
 static bool has_refilled (const struct fleet_node *node)
@@ -173,6 +179,101 @@ static void corrupt_behind (void)
     os_call (fleet.clients, write_many, &(int){4 * HEALTH_WATCH_LAG_ENTRIES});
     await (has_refilled, node, "a refill");
     await_health ();
+}
+
+/* ---- the leader changes during a comparison that finds a corrupt replica */
+
+/* As maitre cluster reconcile asks. */
+static void *compare_until_answered (void *unused)
+{
+    const struct compare_reply *reply = NULL;
+    struct sim_client client;
+    sim_client_open_patient (&client);
+    for (; reply == NULL; os_sleep (100 * SIM_MS))
+        reply = sim_client_call (&client, METHOD_NUMBER_CLUSTER_COMPARE, &(struct compare_request){.shard = 1},
+            operator_leader_of (1), NULL);
+    if (reply->outcome != COMPARE_OUTCOME_DIFFERS)
+        sim_fail ("the comparison misses the corrupt replica");
+    for (size_t i = 0; i < reply->voters_count; i++)
+        if (reply->voters[i].differs && !reply->voters[i].has_kept_folder)
+            sim_fail ("the comparison says that a replica cannot be refilled, although nothing prevents it");
+    return unused;
+}
+
+static bool is_in_phase (const struct fleet_node *node, unsigned phase)
+{
+    for (size_t i = 0; i < COMPARE_ROUNDS_MAX; i++)
+        if (node->engine->upkeep.comparer.rounds[i].phase == phase)
+            return true;
+    return false;
+}
+
+static bool is_collecting (const struct fleet_node *node)
+{
+    return is_in_phase (node, COMPARE_COLLECTING);
+}
+
+static bool is_notifying (const struct fleet_node *node)
+{
+    return is_in_phase (node, COMPARE_NOTIFYING);
+}
+
+static void await_comparison (const struct os_thread *asker)
+{
+    os_run_for (PATIENCE_US);
+    if (!os_thread_has_ended (asker))
+        sim_fail ("the comparison is not answered");
+    await_health ();
+}
+
+static struct fleet_node *found_used (void)
+{
+    found (3, 3);
+    os_call (fleet.clients, write_many, &(int){1});
+    os_run_for (SIM_SECOND);
+    return history_leader (1)->node;
+}
+
+/* The leader's first attempt to hand over is lost, so the comparison is over before the handover. */
+static void corrupt_leader (void)
+{
+    struct fleet_node *leader = found_used ();
+    fleet.victim = leader->number;
+    const struct os_thread *asker = os_thread_new (fleet.clients, compare_until_answered, NULL);
+    await (is_collecting, leader, "a comparison");
+    os_call (fleet.clients, write_many, &(int){2}); /* the followers learn that the marker is committed */
+    const struct replica *replica = leader->engine->core.replicas[1];
+    struct shard_status status;
+    shard_status_get (replica->core, &status);
+    fleet.muted = (struct fleet_muted){.shard = 1, .replica = replica->id, .term = status.term};
+    leader->visit = mark_corrupt;
+    os_thread_new (fleet.clients, write_many, &(int){1}); /* wakes the leader before it takes its own hash */
+    os_run_for (100 * SIM_MS);
+    fleet.muted = (struct fleet_muted){0};
+    await_comparison (asker);
+}
+
+static void *transfer_leader (void *to)
+{
+    const struct transfer_leader_request request = {.shard = 1, .has_node = true, .node = *(uint32_t *) to};
+    struct sim_client client;
+    sim_client_open (&client);
+    if (sim_client_call (&client, METHOD_NUMBER_CLUSTER_TRANSFER_LEADER, &request, operator_leader_of (1), NULL) ==
+        NULL)
+        sim_fail ("the leadership cannot be transferred: %s", client.answer.message);
+    return NULL;
+}
+
+static void refill_interrupted (void)
+{
+    struct fleet_node *leader = found_used (), *follower = &fleet.nodes[leader->number % 3 + 1];
+    fleet.victim = follower->number;
+    follower->visit = mark_corrupt;
+    os_run_for (200 * SIM_MS);
+    const struct os_thread *asker = os_thread_new (fleet.clients, compare_until_answered, NULL);
+    await (is_notifying, leader, "a verdict");
+    os_call (fleet.clients, transfer_leader, &(uint32_t){follower->number % 3 + 1});
+    await_comparison (asker);
 }
 
 /* ---- the log has lost the switch from a state, which may have been wrong, to a new one */
@@ -360,7 +461,8 @@ int main (int argc, char **argv)
         void (*run) (void);
     } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
         {"replaced_state", replaced_state}, {"system_outcome", system_outcome}, {"majority_lost", majority_lost},
-        {"slow_name", slow_name}, {"removed_named", removed_named}, {"removed_moved", removed_moved}};
+        {"slow_name", slow_name}, {"removed_named", removed_named}, {"removed_moved", removed_moved},
+        {"corrupt_leader", corrupt_leader}, {"refill_interrupted", refill_interrupted}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;

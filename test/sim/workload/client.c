@@ -6,6 +6,7 @@
 
 #define DEADLINE_MS 2500
 #define ATTEMPT_MS 400
+#define PATIENT_MS 60000
 #define TOKENS 32
 
 static struct {
@@ -14,15 +15,25 @@ static struct {
 } tokens[TOKENS];
 static size_t tokens_count;
 
-void sim_client_open (struct sim_client *self)
+static void open_with (struct sim_client *self, uint32_t deadline_ms, uint32_t attempt_ms)
 {
-    struct maitre_options options = {.cluster_file = FLEET_CONFIG "/cluster.client",
-        .deadline_ms = (uint32_t) fleet_stretch (DEADLINE_MS),
-        .attempt_ms = (uint32_t) fleet_stretch (ATTEMPT_MS)};
+    struct maitre_options options = {
+        .cluster_file = FLEET_CONFIG "/cluster.client", .deadline_ms = deadline_ms, .attempt_ms = attempt_ms};
     struct maitre_error error;
     *self = (struct sim_client){0};
     if (maitre_new (&options, &self->handle, &error) != MAITRE_OK)
         sim_fail ("a client does not start: %s", error.message);
+}
+
+void sim_client_open (struct sim_client *self)
+{
+    open_with (self, (uint32_t) fleet_stretch (DEADLINE_MS), (uint32_t) fleet_stretch (ATTEMPT_MS));
+}
+
+void sim_client_open_patient (struct sim_client *self)
+{
+    open_with (self, PATIENT_MS, PATIENT_MS);
+    self->is_patient = true;
 }
 
 struct sim_answer sim_client_answer (const struct maitre_reply *reply)
@@ -130,7 +141,7 @@ const void *sim_client_call (
         sim_fail ("a request of %s does not encode", method->name);
     options.node = node;
     options.deadline_ms = self->deadline_ms;
-    options.attempts_max = node != 0 && simulation.chaos ? 2 : 0;
+    options.attempts_max = self->is_patient ? 1 : node != 0 && simulation.chaos ? 2 : 0;
     maitre_reply_destroy (&self->reply);
     enum maitre_status status =
         maitre_call (self->handle, method->name, (struct maitre_bytes){body, len}, &options, &self->reply);

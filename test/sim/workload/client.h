@@ -20,9 +20,12 @@ struct sim_client {
     struct sim_answer answer;
     void *value;
     uint32_t deadline_ms; /* of its blocking calls; 0: the usual one */
+    bool is_patient;
 };
 
 void sim_client_open (struct sim_client *self);
+/* Its calls make one attempt, and wait a minute for the answer. */
+void sim_client_open_patient (struct sim_client *self);
 struct sim_answer sim_client_answer (const struct maitre_reply *reply);
 /* Whether the cluster could not decide the call, so that the same request may still succeed. */
 bool sim_client_is_outage (const struct sim_answer *answer);
