@@ -45,7 +45,8 @@ bool reserve_parts_lack_nothing (
     struct service_call *call, const struct reserve_shares *shares, const struct reservation *wanted);
 
 /* A refusal's "items[N]" counts only one shard's items if others were asked, and includes `added` ones that the caller did
- * not send. Makes it count those that were sent. Any other answer stays. */
+ * not send. Makes it count those that were sent. Any other answer stays. The other shards are not told the positions,
+ * because one that is still at an older cluster version would refuse every joint booking with such a field. */
 void reserve_parts_renumber (struct service_call *call, const struct reserve_item *sent, size_t count, size_t added);
 
 /* reserve_parts_open for what is moved. Where the caller has only a part of the reservation, the parts in other shards stay as they are. */
