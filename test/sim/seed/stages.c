@@ -258,6 +258,21 @@ static void pause_followers (void)
     await_health (LAG_ENTRIES);
 }
 
+/* All nodes restart but one, and lookups of its name time out. */
+static void start_without (struct fleet_node *absent)
+{
+    const uint64_t until_us = simulation.now_us + RECOVERY_US;
+    absent->held_down = os.machines[absent->machine].name_hangs = true;
+    FOR_EACH_NODE (node)
+        node_kill (node);
+    FOR_EACH_NODE (node)
+        for (; node != absent && !node->retired && !node->ready; os_run_for (100 * SIM_MS))
+            if (simulation.now_us > until_us)
+                sim_fail ("node %u does not become ready without node %u", node->number, absent->number);
+    faults_heal ();
+    await_health (LAG_ENTRIES);
+}
+
 /* ---- the data */
 
 static bool add_row (void *sum, struct bytes key, struct bytes value)
@@ -331,6 +346,12 @@ static void await_founding (void)
     operator_run (probe_found);
 }
 
+/* If so, only that node may fail: its damage that nobody has met yet would be a second failure. */
+static bool has_victim (void)
+{
+    return fleet.victim != 0 && !fleet.nodes[fleet.victim].retired;
+}
+
 void fleet_run (void)
 {
     fleet_draw ();
@@ -357,11 +378,9 @@ void fleet_run (void)
     require_progress_without_learner ();
     if (!sim_has (~SIM_CRASH) && fleet.election_timeout_ms == ELECTION_TIMEOUT_MS_DEFAULT)
         require_introductions ();
-    /* Damage that nobody has met yet would be a second failure. */
     if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL)
-        fail_one_node (fleet.victim != 0 && !fleet.nodes[fleet.victim].retired
-                           ? &fleet.nodes[fleet.victim]
-                           : history_leader ((uint32_t) sim_below (fleet.shards_count))->node);
+        fail_one_node (has_victim () ? &fleet.nodes[fleet.victim]
+                                     : history_leader ((uint32_t) sim_below (fleet.shards_count))->node);
     fleet_verify ();
     if (sim_has (SIM_BACKUP))
         operator_run (operator_restore);
@@ -370,9 +389,11 @@ void fleet_run (void)
         await_health (LAG_ENTRIES);
         operator_run (operator_recover);
         recount ();
-    } else if (health_fewest_voters () >= 3 && fleet.nodes_count > history_of (1)->members.count &&
-               health_obstacle (LAG_ENTRIES) == NULL) {
-        pause_followers ();
+    } else if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL) {
+        if (fleet.nodes_count > history_of (1)->members.count)
+            pause_followers ();
+        if (fleet.named)
+            start_without (&fleet.nodes[has_victim () ? fleet.victim : sim_between (1, fleet.nodes_count)]);
     }
     stop_all ();
 }
