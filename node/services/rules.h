@@ -41,7 +41,7 @@
  *   - what waits for a business is indexed and mailed (messaging/inbox) */
 #define RULES_5 5
 
-/* Release 0.6.0, not frozen yet:
+/* Release 0.6.0, frozen:
  *   - a member that is an API key stores whether an operator added it
  *   - an administrator's address for reset links outlasts a change of the profile
  *   - what portals show as taken is stored as claims, no longer as blocks (inventory/stock/claim.h)
