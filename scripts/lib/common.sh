@@ -9,7 +9,7 @@ BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libcz
   libmicrohttpd-dev libcjose-dev libssl-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 SMOKE_PACKAGES=(libcmocka-dev mold bats procps xz-utils curl)
 TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" clang libclang-rt-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin
-  tmux jq shellcheck pyflakes3 openssl valgrind)
+  tmux jq shellcheck pyflakes3 openssl valgrind wrk)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
   test/chaos/chaos_report)

@@ -61,6 +61,20 @@ load helpers
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
 }
 
+# A gateway closes silent connections, so a paused load would not outlast the filling of a cluster on a slow machine.
+# bats test_tags=long
+@test "scripts/bench --against: both clusters are filled before a load connects" {
+  cat >"$BATS_TEST_TMPDIR/watch.cjs" <<'JS'
+if (process.argv.includes ("providers"))
+  require ("node:fs").appendFileSync (`${__dirname}/running`,
+    require ("node:child_process").execFileSync ("ps", ["-o", "comm=", "--ppid", process.ppid]));
+JS
+  NODE_OPTIONS="--require $BATS_TEST_TMPDIR/watch.cjs" run --separate-stderr "$ROOT/scripts/bench" http-booking \
+    --seconds 2 --warmup 0 --no-curve --shards 8 --bin "$BIN" --against "$BIN"
+  same 0 "$status" "exit code ($stderr)"
+  same $'node\nnode' "$(cat "$BATS_TEST_TMPDIR/running")" "programs during the two fillings"
+}
+
 @test "scripts/bench --budget: a sample belongs to its innermost stage, but all of an apply to Apply" {
   node --input-type=module --eval "
     import assert from 'node:assert/strict';

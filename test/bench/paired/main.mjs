@@ -18,8 +18,10 @@ const workload = workloadOf (name, values.bin[0]), blocks = [];
 async function start (bins) {
   const clusters = bins.map ((bin, i) => new Cluster ({ bin, dir: `${values.dir}/${i}`, port: Number (values.port[i]),
     nodes: Number (values.nodes), options, gateway: workload.gateway }));
-  for (const cluster of clusters) {
-    await workload.start (cluster);
+  // Filling can take minutes, and a gateway would close the connections of a load that is paused for so long.
+  const filled = clusters.map (cluster => workload.fill?.(cluster));
+  for (const [i, cluster] of clusters.entries ()) {
+    await workload.start (cluster, filled[i]);
     cluster.signalLoads ("SIGSTOP");
   }
   await sleep (workload.settleMs ?? 0);

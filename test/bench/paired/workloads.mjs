@@ -1,5 +1,5 @@
-// The workloads of comparisons and budgets. `start` fills a cluster and starts its loads, and `count` says how many
-// operations they have done.
+// The workloads of comparisons and budgets. `fill` prepares a cluster, `start` starts its loads with what `fill` has
+// returned, and `count` says how many operations they have done.
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -14,14 +14,9 @@ function checkBench (report) {
   assert.ok (errors === 0 && (refused === 0 || workload === "pair"), `some calls failed: ${report}`);
 }
 
-/** Its timeouts do not count, because it is paused while the other cluster is filled. */
+/** Its timeouts do not count, because it is paused while the other cluster has its turn. */
 function checkWrk (report) {
   assert.ok (report.includes ("Requests/sec") && !/Non-2xx|(connect|read|write) [1-9]/.test (report), `some requests failed: ${report}`);
-}
-
-function wrk (cluster, connections, script, ...words) {
-  cluster.load (checkWrk, "wrk", "--threads", 1, "--connections", connections, "--duration", LONGEST_S, "--timeout", 10,
-    "--script", file (script), cluster.url, "--", ...words);
 }
 
 /** Returns the file of the offers' ids. */
@@ -36,16 +31,26 @@ function fillHotels (cluster) {
   return readFileSync (`${cluster.dir}/arrivals`, "utf8").trim ().split (" ");
 }
 
-const overHttp = (kind, start) => ({ gateway: true, count: cluster => cluster.answered (kind), start });
+/** Returns the file of the paths to read. */
+function fillAvailability (cluster) {
+  cluster.run (process.execPath, file ("availability.mjs"), "fill", ".");
+  return "paths";
+}
+
+/** `fill` returns the arguments of wrk's script. */
+const overHttp = (kind, connections, script, fill) => ({
+  gateway: true,
+  count: cluster => cluster.answered (kind),
+  fill,
+  start: (cluster, words) => cluster.load (checkWrk, "wrk", "--threads", 1, "--connections", connections,
+    "--duration", LONGEST_S, "--timeout", 10, "--script", file (script), cluster.url, "--", ...words),
+});
 
 const NAMED = {
-  "availability": overHttp ("read", cluster => {
-    cluster.run (process.execPath, file ("availability.mjs"), "fill", ".");
-    wrk (cluster, 64, "availability.lua", "paths");
-  }),
-  "http-booking": overHttp ("write", cluster => wrk (cluster, 64, "http_booking.lua", fillOffers (cluster), 0, "key", "full")),
-  "search": overHttp ("read", cluster => wrk (cluster, 64, "search.lua", ...fillHotels (cluster), "dates")),
-  "search-beside": overHttp ("read", cluster => wrk (cluster, 84, "search_beside.lua", fillOffers (cluster), ...fillHotels (cluster))),
+  "availability": overHttp ("read", 64, "availability.lua", cluster => [fillAvailability (cluster)]),
+  "http-booking": overHttp ("write", 64, "http_booking.lua", cluster => [fillOffers (cluster), 0, "key", "full"]),
+  "search": overHttp ("read", 64, "search.lua", cluster => [...fillHotels (cluster), "dates"]),
+  "search-beside": overHttp ("read", 84, "search_beside.lua", cluster => [fillOffers (cluster), ...fillHotels (cluster)]),
   "idle": { // an operation is one second of one node
     idle: true,
     count: cluster => performance.now () / 1000 * cluster.nodes,
