@@ -243,6 +243,24 @@ TEXT
   same $((seeds + 1)) "$("$BIN/tools/json" next_seed <"$BATS_TEST_TMPDIR/summary")" "the seed to go on with"
 }
 
+@test "cluster: up does not take another cluster's node for its own" {
+  local other=$BATS_TEST_TMPDIR/other
+  cluster_new 1
+  CLUSTER=$other run -1 cluster up --nodes 3 --shards 4 --port "$PORT"
+  matches '*in use by another process*node 1 ended at its start*' "$output"
+  CLUSTER=$other cluster down --purge
+  cluster_end
+}
+
+@test "cluster: up does not take another gateway for its own" {
+  cluster_new 1 --gateway
+  mv "$CLUSTER"/{gateway,other}.pid
+  run -1 cluster up --gateway
+  matches '*the gateway ended at its start*' "$output"
+  mv "$CLUSTER"/{other,gateway}.pid
+  cluster_end
+}
+
 @test "cluster: remembers the build that it runs, and takes its folder with a trailing slash" {
   cluster_new 1
   run env -u MAITRED_BIN "$ROOT/scripts/cluster" env --dir "$CLUSTER"
