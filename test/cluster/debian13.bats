@@ -23,8 +23,12 @@ teardown() {
 }
 
 @test "everything builds, the store reads the newer RocksDB's files, and data and backups from Debian 12 open" {
-  run -0 debian13 scripts/test --quick --only \
-    '^(test_(store|sst_read|table|backup|restore|rewind)[a-z_]*|compat_[0-9a-f]+|cluster_(verify|rot|scrub))$'
+  run -0 debian13 scripts/test --quick --only '^test_sst_read$' # installs and builds, which needs the network
+  # That system cannot see which ports this computer's tests have reserved, so its tests get a network of their own.
+  # shellcheck disable=SC2016 # the inner shell expands it
+  run -0 unshare --net bash -ec 'ip link set lo up; exec "$@"' _ "$ROOT/test/machines/debian13" --dir "$SYSTEM" \
+    scripts/test --quick --only \
+    '^(test_(store|sst_read|table|backup|restore|rewind)[a-z_]*|compat_[0-9a-f]+|cluster_(verify|rot|scrub))$' 3>&-
   matches '*Found RocksDB 9.*' "$(cat "$BUILD/build.log")"
 }
 
