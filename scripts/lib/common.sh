@@ -199,8 +199,9 @@ port_base() {
   [ -d "$folder" ] || mkdir -m 700 "$folder" 2>/dev/null || [ -d "$folder" ] || return 1
   exec {lock}>"$folder/lock" && flock "$lock" || return 1
   start=$RANDOM
-  for try in $(seq 0 54); do
-    base=$((10000 + (start + try) % 55 * 400)) # below 32768, where the system takes ports for outgoing connections
+  for try in $(seq 0 55); do
+    # Every other block first, because a gateway listens on PORT+400. From 32768 on, ports are for outgoing connections.
+    base=$((10000 + (start + try) % 28 * 800 + (try >= 28) * 400))
     port_block_taken "$folder/$base" && continue
     for n in $(seq "$1"); do
       for offset in 0 100 200 300; do

@@ -29,6 +29,14 @@ load helpers
   same 10 "$(cat "$BATS_TEST_TMPDIR"/block-* | grep -cE '^[0-9]+$')" "blocks"
 }
 
+@test "a block of ports does not begin at the gateway's port of another" {
+  # With reservations of its own, so that other tests have not used up the blocks that lie apart.
+  bash -c '. "$1/scripts/lib/common.sh"; id() { echo "test-$$"; }; for _ in $(seq 16); do port_base 1; done
+    rm -r "/tmp/maitred-ports-$(id)"' _ "$ROOT" >"$BATS_TEST_TMPDIR/blocks"
+  same 16 "$(sort -u "$BATS_TEST_TMPDIR/blocks" | wc -l)" "different blocks"
+  same "" "$(awk '{print $1 + 400}' "$BATS_TEST_TMPDIR/blocks" | grep -xFf "$BATS_TEST_TMPDIR/blocks")" "shared ports"
+}
+
 @test "a block of ports is free again when its shell has ended" {
   first=$(bash -c '. "$1/scripts/lib/common.sh"; port_base 3' _ "$ROOT")
   for i in $(seq 60); do bash -c '. "$1/scripts/lib/common.sh"; port_base 1' _ "$ROOT"; done >"$BATS_TEST_TMPDIR/more"

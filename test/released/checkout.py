@@ -1,7 +1,8 @@
 """Lays out a release's tests and programs around what today's tree publishes.
 
 From the release: its tests, examples, scenarios and manual.
-From today: the programs, the library and its headers, the scripts, and the simulator of Stripe, whose API moves on.
+From today: the programs, the library and its headers, the scripts, the choice of free ports, and the simulator of
+Stripe, whose API moves on.
 """
 import io
 import re
@@ -59,6 +60,9 @@ def create_root(root, commit):
     root.mkdir()
     paths = ['*.md', *git('ls-tree', '--name-only', commit, '--', *FROM_RELEASE).decode().split()]  # those that it has
     subprocess.run(['tar', '-x', '-C', root], input=git('archive', commit, *paths), check=True)
+    with open(root / 'scripts/lib/common.sh', 'a') as common:  # its tests share this computer's ports with today's
+        subprocess.run(['bash', '-c', '. "$0" && declare -f port_base', ROOT / 'scripts/lib/common.sh'],
+                       stdout=common, check=True)
     for path in FROM_TODAY:
         shutil.rmtree(root / path, ignore_errors=True)  # its README
         (root / path).parent.mkdir(parents=True, exist_ok=True)
