@@ -24,6 +24,8 @@ function(maitred_label label)
 endfunction()
 add_custom_target(pure_tests) # the programs of the tests that are labelled pure
 
+math(EXPR long_timeout "1200 * ${MAITRED_TEST_PATIENCE}") # of tests that compute for minutes; it only ends one that hangs
+
 function(maitred_test source)
   cmake_parse_arguments(T "" "" "LIBS" ${ARGN})
   get_filename_component(name ${source} NAME_WE)
@@ -85,8 +87,7 @@ foreach(source ${unit_io})
 endforeach()
 maitred_label(heavy test_client_retry test_engine_cluster test_two_lives)
 maitred_label(long test_money_laws test_engine_replace test_services_events_million test_services_lookup_large test_store_damage test_table_warm)
-math(EXPR timeout "1200 * ${MAITRED_TEST_PATIENCE}")
-set_tests_properties(test_money_laws PROPERTIES TIMEOUT ${timeout}) # five minutes beside the other long tests
+set_tests_properties(test_money_laws PROPERTIES TIMEOUT ${long_timeout}) # five minutes beside the other long tests
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.

@@ -2,6 +2,6 @@ add_executable(bench_worst worst_main.c worst_parse.c worst_draw.c worst_measure
 target_link_libraries(bench_worst PRIVATE all_calls)
 if(NOT MAITRED_VALGRIND)
   add_test(NAME worst_work COMMAND bench_worst 20 largest.txt ceilings.txt WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(worst_work PROPERTIES TIMEOUT 1200)
+  set_tests_properties(worst_work PROPERTIES TIMEOUT ${long_timeout})
   add_test(NAME worst_club COMMAND bench_worst 100 club.txt WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endif()
