@@ -40,7 +40,7 @@ lint_types() {
   local tsc=$1/npm/node_modules/typescript-native/bin/tsc status=0
   site_types "$1" || status=1
   { lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d'; lint_files '[cm]?js' | sed '/^router\/worker\//!d'; } |
-    xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target es2022 --module nodenext --jsx preserve \
+    xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target esnext --module nodenext --jsx preserve \
       --allowJs --checkJs --allowImportingTsExtensions --typeRoots "$1/npm/node_modules/@types" --types node || status=1
   return $status
 }

@@ -59,6 +59,6 @@ site_types() (
       mv openapi.new openapi.json || exit 1
   fi
   "$tools/typescript-native/bin/tsc" -p . &&
-    "$tools/typescript-native/bin/tsc" --ignoreConfig --noEmit --strict --skipLibCheck --preserveSymlinks --target es2022 --module nodenext \
+    "$tools/typescript-native/bin/tsc" --ignoreConfig --noEmit --strict --skipLibCheck --preserveSymlinks --target esnext --module nodenext \
       --allowImportingTsExtensions --typeRoots "$tools/@types" --types node tools/*.ts tools/manual/*.ts
 )
