@@ -1,5 +1,5 @@
 # maitred: one static library target per room, so that a forbidden arrow does not link.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include(client/version.cmake)
 project(maitred VERSION ${maitre_version} LANGUAGES C)
 
@@ -8,7 +8,13 @@ if(NOT PROJECT_IS_TOP_LEVEL) # another project wants the library, and nothing el
   return()
 endif()
 
-set(CMAKE_C_STANDARD 17)
+if(NOT (CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 16
+    OR CMAKE_C_COMPILER_ID STREQUAL "Clang" AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 22))
+  message(FATAL_ERROR "maitred needs GCC 16 or Clang 22, or newer, but ${CMAKE_C_COMPILER} is ${CMAKE_C_COMPILER_ID} "
+    "${CMAKE_C_COMPILER_VERSION}. Set CC to a newer compiler, and delete ${PROJECT_BINARY_DIR}.")
+endif()
+
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
@@ -36,6 +42,8 @@ option(MAITRED_WERROR "treat compiler warnings as errors (default: only in a git
 # The three warnings that are off fight the house style: designated initialisers leave fields zero on purpose.
 add_compile_options(-Wall -Wextra $<$<BOOL:${MAITRED_WERROR}>:-Werror> -Wpedantic -Wshadow -Wstrict-prototypes -Wmissing-prototypes
   -Wvla -Wpointer-arith -Wwrite-strings -Wundef -Wno-missing-field-initializers -fno-strict-aliasing)
+# Otherwise gcc's {0} clears only the first member of a union.
+add_compile_options($<$<C_COMPILER_ID:GNU>:-fzero-init-padding-bits=unions>)
 add_compile_definitions(_GNU_SOURCE)
 # The build type of scripts/quickstart. At this level of optimisation, gcc only guesses at lengths and initial values.
 if(CMAKE_BUILD_TYPE STREQUAL "Quick")
@@ -66,7 +74,7 @@ endif()
 
 if(MAITRED_FUZZ)
   if(NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
-    message(FATAL_ERROR "MAITRED_FUZZ needs clang: configure with -DCMAKE_C_COMPILER=clang, or use scripts/fuzz")
+    message(FATAL_ERROR "MAITRED_FUZZ needs clang: configure with -DCMAKE_C_COMPILER=clang-22, or use scripts/fuzz")
   endif()
   if(MAITRED_FUZZ STREQUAL "PLAIN") # comparisons are not watched: the inputs that taught libFuzzer constants are in the corpora
     add_compile_options(-fsanitize=fuzzer-no-link -fno-sanitize-coverage=trace-cmp -g -O2)
@@ -98,7 +106,7 @@ elseif(MAITRED_PROFILE STREQUAL "use")
 endif()
 
 find_package(PkgConfig REQUIRED)
-# CMake 3.25 orders a library's -isystem flags differently when it takes them from its cache, so configuring a second time
+# CMake orders a library's -isystem flags differently when it takes them from its cache, so configuring a second time
 # would recompile every file that uses ZeroMQ. Ask pkg-config each time instead.
 get_cmake_property(checked_modules CACHE_VARIABLES)
 list(FILTER checked_modules INCLUDE REGEX "^__pkg_config_checked_")

@@ -1,5 +1,5 @@
 # By itself (cmake -S client) or inside another project: libmaitre alone, from libzmq and libcbor. Else one of maitred's rooms.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 if(NOT COMMAND maitred_room)
   include(version.cmake)
   project(maitre VERSION ${maitre_version} LANGUAGES C)

@@ -24,10 +24,13 @@ add_library(maitre_objects OBJECT ${sources} ${schema_sources})
 target_link_libraries(maitre_objects PRIVATE PkgConfig::LIBZMQ PkgConfig::LIBCBOR)
 target_compile_definitions(maitre_objects PRIVATE MAITRE_BUILDING_LIBRARY)
 if(NOT COMMAND maitred_room) # all that it needs, whatever the project around it has set
-  set_target_properties(maitre_objects PROPERTIES C_STANDARD 17 C_STANDARD_REQUIRED ON POSITION_INDEPENDENT_CODE ON
+  set_target_properties(maitre_objects PROPERTIES C_STANDARD 23 C_STANDARD_REQUIRED ON POSITION_INDEPENDENT_CODE ON
     C_VISIBILITY_PRESET hidden UNITY_BUILD OFF)
   target_compile_definitions(maitre_objects PRIVATE _GNU_SOURCE)
   target_compile_options(maitre_objects PRIVATE -fno-strict-aliasing -w) # that project's warnings are for its own code
+  include(CheckCompilerFlag)
+  check_compiler_flag(C -fzero-init-padding-bits=unions MAITRE_CLEARS_UNIONS) # see the top CMakeLists.txt
+  target_compile_options(maitre_objects PRIVATE $<$<BOOL:${MAITRE_CLEARS_UNIONS}>:-fzero-init-padding-bits=unions>)
   target_include_directories(maitre_objects PRIVATE ${root} ${root}/client/include ${PROJECT_BINARY_DIR})
 endif()
 

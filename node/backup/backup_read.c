@@ -280,7 +280,7 @@ enum status backup_load (const struct backup *backup, uint32_t shard, struct sta
         reader->file = file;
         reader->key = backup->key;
         status = check_digest (file, image, reader->chunk, error);
-        rewind (file);
+        rewind (file); // NOLINT(bugprone-unsafe-functions): if it fails, read_chunks finds no data and says so
         if (status == STATUS_OK)
             status = read_chunks (reader, &stream, state, counts, error);
     }

@@ -333,7 +333,8 @@ static void pump (struct calls *calls, struct fanout *fanout)
         if (part->token != 0)
             return; /* the next one in order is still asked */
         fanout->missing += part->missing;
-        switch (fanout->search != NULL ? fanout_search_merge (fanout, part) : fanout_merge (fanout, part)) {
+        enum merge merged = fanout->search != NULL ? fanout_search_merge (fanout, part) : fanout_merge (fanout, part);
+        switch (merged) {
         case MERGE_NEXT:
             fanout->merge++;
             break;

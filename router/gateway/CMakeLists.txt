@@ -9,11 +9,6 @@ maitred_folder(gateway exchange gateway_json route metrics program)
 maitred_folder(gateway api gateway_exchange gateway_oidc ics import_plan client_documents client_overview Threads::Threads)
 maitred_folder(gateway docs gateway_exchange import_cells)
 # /docs explains each reason code with the text of the manual.
-set(reasons ${PROJECT_SOURCE_DIR}/client/manual/reference/reasons.md)
-add_custom_command(OUTPUT reasons_markdown.c
-  COMMAND ${CMAKE_COMMAND} -DIN=${reasons} -DOUT=reasons_markdown.c -P ${CMAKE_CURRENT_SOURCE_DIR}/docs/embed.cmake
-  DEPENDS ${reasons} docs/embed.cmake VERBATIM)
-target_sources(gateway_docs PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/reasons_markdown.c)
 maitred_folder(gateway server gateway_api gateway_docs)
 
 add_executable(maitre-gateway main.c)

@@ -166,7 +166,7 @@ void emit_schema_source (const struct model *model, struct text *out)
     text_add (out, GENERATED_BANNER "#include \"%s/schema_text.h\"\n\n", model->folder);
     for (size_t i = 0; i < model->sources_count; i++)
         text_add (out, "#include \"%s/%s.h\"\n", model->folder, model->sources[i].stem);
-    text_add (out, "\n/* C17 promises 4095 characters of literal; gcc and clang have no such limit. */\n"
+    text_add (out, "\n/* C23 promises 4095 characters of literal; gcc and clang have no such limit. */\n"
                    "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\nconst char schema_text[] =\n");
     for (size_t i = 0; i < model->sources_count; i++) {
         const struct source *source = &model->sources[i];

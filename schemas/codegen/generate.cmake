@@ -22,7 +22,7 @@ function(maitred_generator out)
   endif()
   list(FILTER sources INCLUDE REGEX "[.]c$")
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/schemas)
-  execute_process(COMMAND ${compiler} -std=c17 -D_GNU_SOURCE -pipe -w -I${folder}/../.. ${sources} -o ${program}
+  execute_process(COMMAND ${compiler} -std=c23 -D_GNU_SOURCE -pipe -w -I${folder}/../.. ${sources} -o ${program}
     COMMAND_ERROR_IS_FATAL ANY)
   set(MAITRED_GENERATOR_DIGEST ${digest} CACHE INTERNAL "of the sources of the generator that was compiled")
 endfunction()

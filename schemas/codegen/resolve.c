@@ -95,7 +95,8 @@ static void check_field_name (const struct rule *rule, const struct member *memb
     static const char *const words[] = {"auto", "bool", "break", "case", "char", "const", "continue", "default", "do",
         "double", "else", "enum", "extern", "float", "for", "goto", "if", "inline", "int", "long", "register",
         "restrict", "return", "short", "signed", "sizeof", "static", "struct", "switch", "true", "false", "typedef",
-        "union", "unsigned", "void", "volatile", "while", "unix", "linux", "stdin", "stdout", "stderr", "errno"};
+        "union", "unsigned", "void", "volatile", "while", "unix", "linux", "stdin", "stdout", "stderr", "errno",
+        "alignas", "alignof", "constexpr", "nullptr", "static_assert", "thread_local", "typeof", "typeof_unqual"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (strcmp (member->name, words[i]) == 0)
             gen_fail (rule->source->path, member->line, "'%s' is a word of C", member->name);

@@ -5,16 +5,19 @@ MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 LAST_RELEASE=81f065a7 # 0.5.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
 
-BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
+CLANG_VERSION=22 # for the sanitizers, the fuzzers and clang-tidy
+
+# GCC, CMake and Node.js are not among them: Debian's are too old.
+BUILD_PACKAGES=(binutils libc6-dev ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
   libmicrohttpd-dev libcjose-dev libssl-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 SMOKE_PACKAGES=(libcmocka-dev mold bats procps xz-utils curl)
-TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" clang libclang-rt-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin
+CLANG_PACKAGES=("clang-$CLANG_VERSION" "libclang-rt-$CLANG_VERSION-dev")
+TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" "${CLANG_PACKAGES[@]}" "clang-tidy-$CLANG_VERSION" clang-format python3-cbor2 python3-zmq libcap2-bin
   tmux jq shellcheck pyflakes3 openssl valgrind wrk)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
   test/chaos/chaos_report)
 # What may be there without being a package.
-command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
 [ -n "${CHROMIUM:-}" ] || TEST_PACKAGES+=(chromium-headless-shell)
 TEST_PACKAGES+=(python3-requests python3-pytest python3-dateutil)
 
@@ -36,7 +39,7 @@ package_provided() {
   local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [liboath-dev]=liboath/oath.h [libzxcvbn-dev]=zxcvbn.h [librocksdb-dev]=rocksdb/c.h
     [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcjose-dev]=cjose/cjose.h [libssl-dev]=openssl/ssl.h [libcurl4-gnutls-dev]=curl/curl.h
     [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libncurses-dev]=curses.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libxml2-dev]=libxml2/libxml/xmlexports.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
-  local -A package_program=([ninja-build]=ninja [libclang-rt-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
+  local -A package_program=([ninja-build]=ninja [binutils]=nm [libclang-rt-$CLANG_VERSION-dev]=clang-$CLANG_VERSION [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
   case $1 in
     libsnappy-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
@@ -81,6 +84,15 @@ packages_need() {
   fi
   rm -f "$log"
 }
+
+# need_version NAME PROGRAM VERSION: exits unless PROGRAM has at least that version.
+need_version() {
+  local found
+  found=$("$2" --version 2>/dev/null | grep -m 1 -oE '[0-9]+(\.[0-9]+)+$')
+  printf '%s\n' "$3" "$found" | sort -VC || die "install $1 $3 or newer (found: ${found:-none})"
+}
+
+need_nodejs() { need_version Node.js node 26; }
 
 # promtool_path BUILD: prints the path of Prometheus' promtool. Debian 12 has it only in the package prometheus, which starts
 # a server when it is installed. So the package is not installed: promtool alone is unpacked into BUILD/promtool.
@@ -130,7 +142,7 @@ npm_install() (
   local wanted=("$1/package.json" "$1/package-lock.json")
   mkdir -p "$2" && exec {lock}>"$2/lock" && flock "$lock" || exit 1 # tests that run side by side share the folder
   cat "${wanted[@]}" | cmp -s - "$2/installed" && exit 0
-  command -v npm >/dev/null || packages_need nodejs npm
+  need_nodejs
   rm -f "$2/installed" && cp "${wanted[@]}" "$2" || exit 1
   say "installing npm packages in $2"
   (cd "$2" && npm ci --ignore-scripts --prefer-offline --no-audit --no-fund --fetch-retries=1 --loglevel=error) >"$2/log" 2>&1 ||
@@ -146,6 +158,7 @@ build_tree() {
   local tree=$1 log
   shift
   log=$tree/build.log
+  need_version CMake cmake 4.4
   mkdir -p "$tree"
   if ! { cmake -S "$MAITRED_ROOT" -B "$tree" -G Ninja "$@" && cmake --build "$tree" --target "${BUILD_TARGET:-all}"; } >"$log" 2>&1; then
     tail -n 40 "$log" >&2

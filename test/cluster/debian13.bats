@@ -14,6 +14,7 @@ setup_file() {
   [ "$(id -u)" = 0 ] || skip "a bare Debian needs root"
   ! sanitized || skip "a bare Debian has no sanitizers"
   grep -qx VERSION_CODENAME=bookworm /etc/os-release || skip "this computer does not have Debian 12"
+  command -v micromamba >/dev/null || skip "micromamba is missing: it brings GCC 16 to Debian 13"
   packages_need mmdebstrap rsync iproute2 dpkg-dev file
 }
 teardown_file() { machines_end; }

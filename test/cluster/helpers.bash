@@ -318,8 +318,10 @@ build_release() {
       mkdir -p "$source.new" && git -C "$ROOT" archive "$1" | tar -x -C "$source.new" &&
         mv "$source.new" "$source" || exit 1
     fi
-    cmake -S "$source" -B "$RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-w -DMAITRED_TESTS="$2" \
-      >/dev/null && cmake --build "$RELEASE_BIN" --target "${@:3}" -- --quiet
+    # The compilers of those releases cleared whole unions.
+    cmake -S "$source" -B "$RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_COMPILER=gcc \
+      -DCMAKE_C_FLAGS='-w -fzero-init-padding-bits=unions' -DMAITRED_TESTS="$2" >/dev/null &&
+      cmake --build "$RELEASE_BIN" --target "${@:3}" -- --quiet
   ) 9>"$source.lock"
 }
 

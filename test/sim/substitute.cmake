@@ -1,7 +1,7 @@
 # cmake -P substitute.cmake: gives the object file INPUT the simulator's substitutes, as symbols.txt says.
 # It writes the object OUTPUT, and OUTPUT.c with the functions that are ignored or unreachable.
 # NM and OBJCOPY are those programs. PURE lists the libraries whose symbols stay as they are.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 function(list_symbols result)
   execute_process(COMMAND ${NM} --format=posix ${ARGN} OUTPUT_VARIABLE text ERROR_QUIET COMMAND_ERROR_IS_FATAL ANY)

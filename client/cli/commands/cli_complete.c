@@ -122,7 +122,7 @@ static bool is_flag (const char *word)
 
 int cli_complete (int argc, char *const argv[])
 {
-    char *plain[PLAIN_MAX], *printed = strdup ("\n");
+    char *plain[PLAIN_MAX] = {}, *printed = strdup ("\n");
     int count = 0;
     if (argc == 0 || printed == NULL)
         return CLI_OK;

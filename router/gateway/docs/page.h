@@ -3,11 +3,7 @@
 #define MAITRED_ROUTER_GATEWAY_DOCS_PAGE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
-
-/* client/manual/reference/reasons.md, which the build embeds. It ends with a zero byte. */
-extern const unsigned char reasons_markdown[];
 
 /* The pages while they are written. The index is written alongside the others. */
 struct pages {

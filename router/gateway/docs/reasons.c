@@ -3,7 +3,6 @@
  * A table whose first column is "Code" has codes, optionally their status or HTTP status, and their meaning. The table
  * whose first column is "Status" has the HTTP status of each status, and what to do about it.
  */
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -54,6 +53,10 @@ static void take_row (json_t *reasons, const char *topic, const json_t *titles, 
     }
     json_decref (names);
 }
+
+static const unsigned char reasons_markdown[] = {
+#embed "../../../client/manual/reference/reasons.md" suffix(, 0)
+};
 
 static json_t *reasons_parse (void)
 {
