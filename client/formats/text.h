@@ -9,7 +9,6 @@
 #ifndef MAITRE_TEXT_H
 #define MAITRE_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

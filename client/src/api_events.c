@@ -119,7 +119,7 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
         out->request_id = client_id_out (&in->request);
     if (in->has_cursor)
         take_cursor (in->cursor, &out->cursor);
-    _Static_assert(FEED_EVENT_PROVIDERS_COUNT_MAX == MAITRE_EVENT_PROVIDERS_MAX, "the codec's bound is the array's");
+    static_assert (FEED_EVENT_PROVIDERS_COUNT_MAX == MAITRE_EVENT_PROVIDERS_MAX, "the codec's bound is the array's");
     for (size_t i = 0; i < in->providers_count; i++)
         out->providers[out->providers_count++] = client_id_out (&in->providers[i]);
 }

@@ -88,7 +88,7 @@ static void order_out (const struct order *in, struct maitre_order *out)
     if (in->has_note)
         client_text (out->note, sizeof out->note, in->note);
     /* The codec's bounds are these arrays' bounds. */
-    _Static_assert(ORDER_LINES_COUNT_MAX == MAITRE_LINES_MAX && ORDER_HISTORY_COUNT_MAX == 24, "bounds");
+    static_assert (ORDER_LINES_COUNT_MAX == MAITRE_LINES_MAX && ORDER_HISTORY_COUNT_MAX == 24, "bounds");
     for (size_t i = 0; i < in->lines_count; i++)
         out->lines[out->lines_count++] = (struct maitre_line){.offer = client_id_out (&in->lines[i].offer),
             .quantity = (uint32_t) in->lines[i].quantity,

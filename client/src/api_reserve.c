@@ -348,7 +348,7 @@ static void reservation_out (const struct reservation *in, struct maitre_reserva
     out->hold_expires_ms = in->has_hold_expires_ms ? in->hold_expires_ms : 0;
     client_text (out->currency, sizeof out->currency, in->currency);
     /* The codec's bounds are these arrays' bounds. */
-    _Static_assert(RESERVATION_ITEMS_COUNT_MAX == MAITRE_ITEMS_MAX && RESERVATION_HISTORY_COUNT_MAX == 16, "bounds");
+    static_assert (RESERVATION_ITEMS_COUNT_MAX == MAITRE_ITEMS_MAX && RESERVATION_HISTORY_COUNT_MAX == 16, "bounds");
     for (size_t i = 0; i < in->items_count; i++)
         item_out (&in->items[i], &out->items[out->items_count++]);
     for (size_t i = 0; i < in->history_count; i++)

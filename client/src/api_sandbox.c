@@ -30,7 +30,7 @@ struct maitre_sandbox {
     char cluster_file[PATH_SIZE], mail_folder[PATH_SIZE];
 };
 
-static _Thread_local struct maitre_error start_error;
+static thread_local struct maitre_error start_error;
 
 /* ---- requests */
 

@@ -8,7 +8,7 @@
 #define MINUTES_MAX 720
 #define ATTEMPTS_MAX 64 /* each one that fails has lost the last table of one size to another caller */
 
-_Static_assert(AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX <= MAITRE_TABLE_OTHERS, "every suggested time has a place");
+static_assert (AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX <= MAITRE_TABLE_OTHERS, "every suggested time has a place");
 
 /* Slot n of an offer begins at n * length_ms + phase_ms. */
 struct slots {

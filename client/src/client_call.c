@@ -7,7 +7,7 @@
 
 /* What the options had when the library came out: programs that were built against it know no token. */
 #define CALL_OPTIONS_SIZE_MIN offsetof (struct maitre_call_options, token)
-_Static_assert(sizeof (struct maitre_call_options) == offsetof (struct maitre_call_options, address) + sizeof (char *),
+static_assert (sizeof (struct maitre_call_options) == offsetof (struct maitre_call_options, address) + sizeof (char *),
     "CLIENT_OPTIONS_SIZE must keep the former size");
 
 struct maitre_call_options client_options (const struct maitre_call_options *options)

@@ -5,7 +5,7 @@
 
 #include "client/src/client.h"
 
-static _Thread_local struct {
+static thread_local struct {
     const struct maitre *client; /* that the last refusal is about */
     bool refused;
     struct maitre_error error;

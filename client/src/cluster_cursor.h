@@ -8,7 +8,6 @@
 #ifndef MAITRE_CLUSTER_CURSOR_H
 #define MAITRE_CLUSTER_CURSOR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CLUSTER_CURSOR_SHARDS_MAX 4096

@@ -12,8 +12,8 @@
 #include "client/src/client.h"
 
 /* Kept equal by hand in the public header, which includes nothing of ours. */
-_Static_assert((int) MAITRE_UNAUTHENTICATED == (int) STATUS_UNAUTHENTICATED, "status codes differ");
-_Static_assert(sizeof (struct maitre_id) == sizeof (struct id), "ids differ");
+static_assert ((int) MAITRE_UNAUTHENTICATED == (int) STATUS_UNAUTHENTICATED, "status codes differ");
+static_assert (sizeof (struct maitre_id) == sizeof (struct id), "ids differ");
 
 #define DEADLINE_MS_DEFAULT 5000
 #define ATTEMPT_MS_DEFAULT 500

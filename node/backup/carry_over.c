@@ -11,7 +11,7 @@
 #include "schemas/runtime/feed_cursor.h"
 
 #define ROW_BYTES 4096
-_Static_assert(API_KEY_ENCODED_MAX <= ROW_BYTES && HOOK_ENCODED_MAX <= ROW_BYTES && WORK_MARK_ENCODED_MAX <= ROW_BYTES,
+static_assert (API_KEY_ENCODED_MAX <= ROW_BYTES && HOOK_ENCODED_MAX <= ROW_BYTES && WORK_MARK_ENCODED_MAX <= ROW_BYTES,
     "the rows that are rewritten");
 
 /* The decoded value borrows from the state, until the next write. */
@@ -78,7 +78,7 @@ void carry_over_backup_note (struct state *system)
 void carry_over_webhooks (struct state *state, const uint8_t *hook_key)
 {
     for (struct key key = key_table (TABLE_HOOK); next_row (state, &key);) {
-        _Alignas(16) uint8_t memory[HOOK_ARENA_MAX + 64];
+        alignas (16) uint8_t memory[HOOK_ARENA_MAX + 64];
         char secret[IDENTITY_HOOK_SECRET_SIZE];
         struct arena arena;
         struct hook hook;

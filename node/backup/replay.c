@@ -135,7 +135,7 @@ struct chunker {
     size_t len;
 };
 
-_Static_assert(
+static_assert (
     ARENA_BYTES > 2UL * (STORE_CHUNK_BYTES_MAX + STATE_VALUE_BYTES_MAX), "a chunk is made in the arena's memory");
 
 static void write_chunk (struct chunker *chunker)

@@ -181,7 +181,7 @@ static bool take_as_login (struct flow *flow, struct bytes email)
  * It is always the same, because event cursors show which shard was asked. */
 static void resolve_email (struct flow *flow, flow_step *then)
 {
-    _Static_assert(sizeof flow->login >= IDENTITY_EMAIL_PROOF_SIZE, "an expired proof serves as the keyed hash");
+    static_assert (sizeof flow->login >= IDENTITY_EMAIL_PROOF_SIZE, "an expired proof serves as the keyed hash");
     identity_email_prove (flow->calls->identity, digest_of (flow), 0, flow->login);
     resolve (flow, then);
 }

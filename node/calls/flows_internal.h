@@ -70,7 +70,7 @@ struct flow {
     struct claim_aliases_reply claims;
     struct identity_claims guest; /* of a booking's key */
 
-    _Alignas(ARENA_ALIGNMENT) uint8_t lists[IDENTITY_LOGIN_REQUEST_ARENA_MAX];
+    alignas (ARENA_ALIGNMENT) uint8_t lists[IDENTITY_LOGIN_REQUEST_ARENA_MAX];
     size_t len;
     uint8_t body[]; /* that `request` borrows from */
 };

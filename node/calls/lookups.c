@@ -41,10 +41,10 @@
 #define FIELD_KEY_BYTES_MAX 4
 #define CUSTOMER_WAIT_MS_MAX 500 /* then the booking goes ahead: it must not depend on the customer's shard */
 
-_Static_assert(FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fits into a question");
-_Static_assert(CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and so does a short name");
-_Static_assert(START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
-_Static_assert(ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
+static_assert (FIND_USER_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "a login fits into a question");
+static_assert (CLAIM_SHORT_NAME_REQUEST_ENCODED_MAX <= QUESTION_BYTES_MAX, "and so does a short name");
+static_assert (START_CONVERSATION_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
+static_assert (ADD_PEOPLE_REQUEST_PEOPLE_COUNT_MAX <= QUESTIONS_MAX, "a question for each person");
 
 static void add_login (struct lookup *lookup, bool has_login, struct bytes login)
 {

@@ -22,8 +22,8 @@
 #define ERROR_LEN_MAX 200     /* as key-link in schemas/link.cddl */
 #define REQUEST_BYTES_MAX (CALENDAR_LIST_REQUEST_ENCODED_MAX + LIST_HOOKS_REQUEST_ENCODED_MAX)
 
-_Static_assert(REVOKE_API_KEY_REPLY_ENCODED_MAX <= CORE_PAGE_BYTES_MAX, "the answer fits into a page");
-_Static_assert(HAND_OVER_LINK_REQUEST_ENCODED_MAX <= REQUEST_BYTES_MAX, "every request fits");
+static_assert (REVOKE_API_KEY_REPLY_ENCODED_MAX <= CORE_PAGE_BYTES_MAX, "the answer fits into a page");
+static_assert (HAND_OVER_LINK_REQUEST_ENCODED_MAX <= REQUEST_BYTES_MAX, "every request fits");
 
 struct revocation {
     struct revocation *next;

@@ -11,7 +11,6 @@
 #ifndef MAITRED_NODE_CORE_CORE_H
 #define MAITRED_NODE_CORE_CORE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/core/clock.h"

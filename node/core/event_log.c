@@ -1,7 +1,6 @@
 #include "node/core/event_log.h"
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>

@@ -5,8 +5,6 @@
 #ifndef MAITRED_NODE_CORE_FAILURE_H
 #define MAITRED_NODE_CORE_FAILURE_H
 
-#include <stdbool.h>
-
 /* Exit codes of a start that failed, and of a node that had to stop. */
 enum node_exit {
     NODE_EXIT_OK = 0,

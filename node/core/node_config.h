@@ -26,7 +26,6 @@
 #ifndef MAITRED_NODE_CORE_NODE_CONFIG_H
 #define MAITRED_NODE_CORE_NODE_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

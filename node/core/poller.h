@@ -11,7 +11,6 @@
 #define MAITRED_NODE_CORE_POLLER_H
 
 #include <poll.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

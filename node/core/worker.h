@@ -9,7 +9,6 @@
 #define MAITRED_NODE_CORE_WORKER_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/runtime/status.h"

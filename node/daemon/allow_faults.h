@@ -5,8 +5,6 @@
 #ifndef MAITRED_NODE_DAEMON_ALLOW_FAULTS_H
 #define MAITRED_NODE_DAEMON_ALLOW_FAULTS_H
 
-#include <stdbool.h>
-
 /* Takes MAITRED_FAILPOINTS where faults are allowed. False after a complaint: it is set where they are not, or it is no good. */
 bool allow_faults (bool allowed);
 

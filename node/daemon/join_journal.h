@@ -11,8 +11,6 @@
 #ifndef MAITRED_NODE_DAEMON_JOIN_JOURNAL_H
 #define MAITRED_NODE_DAEMON_JOIN_JOURNAL_H
 
-#include <stdbool.h>
-
 #include "node/identity/curve_keys.h"
 #include "schemas/runtime/ids.h"
 

@@ -32,7 +32,7 @@
 #define OWN_FD 0      /* the one descriptor that it keeps */
 #define LINGER_MS 250 /* longer than a failover, and shorter than the pause before a supervisor restarts the node */
 
-static _Alignas(16) char stack[STACK_BYTES];
+static alignas (16) char stack[STACK_BYTES];
 static pid_t keeper;        /* 0: there is none */
 static volatile int reason; /* why the keeper gave up, an errno; read once it has closed its end of the pipe */
 

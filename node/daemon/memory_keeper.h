@@ -17,8 +17,6 @@
 #ifndef MAITRED_NODE_DAEMON_MEMORY_KEEPER_H
 #define MAITRED_NODE_DAEMON_MEMORY_KEEPER_H
 
-#include <stdbool.h>
-
 /* Starts the one keeper of this process, and waits until it has let go of all descriptors. False after a word in the log:
  * there is none. */
 bool memory_keeper_start (void);

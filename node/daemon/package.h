@@ -5,8 +5,6 @@
 #ifndef MAITRED_NODE_DAEMON_PACKAGE_H
 #define MAITRED_NODE_DAEMON_PACKAGE_H
 
-#include <stdbool.h>
-
 /* If root is about to create a node's files in a folder of the service's user, the process continues as that user, so
  * that the service can read them. `data` is the node's new data folder, which the user then owns; it may be NULL.
  * Otherwise nothing changes. Returns false after an error. */

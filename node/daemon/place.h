@@ -6,7 +6,6 @@
 #define MAITRED_NODE_DAEMON_PLACE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "node/identity/cluster_files.h"

@@ -1,7 +1,5 @@
 #include "node/daemon/text_out.h"
 
-#include <stdbool.h>
-
 /* How many bytes from here on are one character that must not reach a terminal: controls, marks of direction, line ends. */
 static int hidden_bytes (const unsigned char *at)
 {

@@ -62,7 +62,7 @@ static const char *class_name (enum method_class class)
     return "?";
 }
 
-_Static_assert(METHOD_COUNT > REFLECT_REPLY_METHODS_COUNT_MAX, "the first list is full");
+static_assert (METHOD_COUNT > REFLECT_REPLY_METHODS_COUNT_MAX, "the first list is full");
 
 static void answer_schema (struct calls *calls, struct call *call)
 {

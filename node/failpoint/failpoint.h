@@ -25,7 +25,6 @@
 #define MAITRED_NODE_FAILPOINT_FAILPOINT_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef MAITRED_NODE_FAILPOINT_FAILPOINT_SETTING_H
 #define MAITRED_NODE_FAILPOINT_FAILPOINT_SETTING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/failpoint/failpoint.h"

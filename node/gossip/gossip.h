@@ -33,7 +33,6 @@
 #ifndef MAITRED_NODE_GOSSIP_GOSSIP_H
 #define MAITRED_NODE_GOSSIP_GOSSIP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,7 @@
  * each lambda x log2 (members) times; a short timer of its own carries it when there are few messages. */
 #include "node/gossip/gossip_internal.h"
 
-_Static_assert(GOSSIP_PIGGYBACK_MAX <= GOSSIP_RECORDS_MAX, "what rides on a message fits one");
+static_assert (GOSSIP_PIGGYBACK_MAX <= GOSSIP_RECORDS_MAX, "what rides on a message fits one");
 
 uint32_t gossip_broadcast_limit (const struct gossip *gossip)
 {

@@ -3,10 +3,10 @@
 
 #include <stdlib.h>
 
-_Static_assert(GOSSIP_MEMBERS_MAX + GOSSIP_RECORDS_MAX <= GOSSIP_NOTICES_MAX, "a tick changes each member once");
-_Static_assert(
+static_assert (GOSSIP_MEMBERS_MAX + GOSSIP_RECORDS_MAX <= GOSSIP_NOTICES_MAX, "a tick changes each member once");
+static_assert (
     GOSSIP_RECORDS_MAX + 1 + GOSSIP_HINTS_MAX + 1 <= GOSSIP_NOTICES_MAX, "what one message can bring fits one step");
-_Static_assert(GOSSIP_GOODBYES_MAX <= GOSSIP_SENDS_MAX, "a goodbye to each fits one step");
+static_assert (GOSSIP_GOODBYES_MAX <= GOSSIP_SENDS_MAX, "a goodbye to each fits one step");
 
 const char *gossip_state_name (enum gossip_state state)
 {

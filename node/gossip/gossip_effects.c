@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
-_Static_assert(GOSSIP_MESSAGE_ENCODED_MAX <= GOSSIP_MESSAGE_BYTES_MAX, "the schema's bounds outgrew the frame bound");
-_Static_assert(GOSSIP_RECORDS_MAX == GOSSIP_MESSAGE_RECORDS_COUNT_MAX, "as schemas/gossip.cddl says");
-_Static_assert(GOSSIP_HINTS_MAX == GOSSIP_MESSAGE_HINTS_COUNT_MAX, "as schemas/gossip.cddl says");
-_Static_assert((int) GOSSIP_ALIVE == (int) MEMBER_STATE_ALIVE && (int) GOSSIP_SUSPECT == (int) MEMBER_STATE_SUSPECT &&
+static_assert (GOSSIP_MESSAGE_ENCODED_MAX <= GOSSIP_MESSAGE_BYTES_MAX, "the schema's bounds outgrew the frame bound");
+static_assert (GOSSIP_RECORDS_MAX == GOSSIP_MESSAGE_RECORDS_COUNT_MAX, "as schemas/gossip.cddl says");
+static_assert (GOSSIP_HINTS_MAX == GOSSIP_MESSAGE_HINTS_COUNT_MAX, "as schemas/gossip.cddl says");
+static_assert ((int) GOSSIP_ALIVE == (int) MEMBER_STATE_ALIVE && (int) GOSSIP_SUSPECT == (int) MEMBER_STATE_SUSPECT &&
                    (int) GOSSIP_DEAD == (int) MEMBER_STATE_DEAD && (int) GOSSIP_LEFT == (int) MEMBER_STATE_LEFT,
     "states travel as they are");
 

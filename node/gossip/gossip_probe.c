@@ -1,7 +1,7 @@
 /* Failure detection (SWIM, section 3.1): one member a period, directly, then through k others. */
 #include "node/gossip/gossip_internal.h"
 
-_Static_assert(GOSSIP_INDIRECT_MAX <= GOSSIP_SENDS_MAX, "asking the others fits one step");
+static_assert (GOSSIP_INDIRECT_MAX <= GOSSIP_SENDS_MAX, "asking the others fits one step");
 
 static struct gossip_probe *find_probe (struct gossip *gossip, const struct id *target)
 {

@@ -1,7 +1,7 @@
 /* Whole tables between two members: joining, a slow repair of whatever rumours missed, and looking for the lost (S2). */
 #include "node/gossip/gossip_internal.h"
 
-_Static_assert(GOSSIP_SEEDS_MAX <= GOSSIP_SENDS_MAX, "a word to each seed fits one step");
+static_assert (GOSSIP_SEEDS_MAX <= GOSSIP_SENDS_MAX, "a word to each seed fits one step");
 
 static bool seed_usable (const struct gossip *gossip, struct bytes endpoint)
 {

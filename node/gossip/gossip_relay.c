@@ -1,7 +1,7 @@
 /* Pings on behalf of others (SWIM, section 3.1), with Lifeguard's nack: "I hear you well, it is the target". */
 #include "node/gossip/gossip_internal.h"
 
-_Static_assert(GOSSIP_RELAYS_MAX <= GOSSIP_SENDS_MAX, "each relay may answer in one step");
+static_assert (GOSSIP_RELAYS_MAX <= GOSSIP_SENDS_MAX, "each relay may answer in one step");
 
 static void answer (struct gossip *gossip, struct gossip_effects *effects, const struct id *origin, uint64_t kind,
     uint64_t sequence, const struct id *target)

@@ -13,7 +13,6 @@
 #ifndef MAITRED_NODE_HEALTH_LEADERSHIP_H
 #define MAITRED_NODE_HEALTH_LEADERSHIP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

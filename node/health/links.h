@@ -6,7 +6,6 @@
 #ifndef MAITRED_NODE_HEALTH_LINKS_H
 #define MAITRED_NODE_HEALTH_LINKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -23,7 +23,6 @@
 #ifndef MAITRED_NODE_IDENTITY_CLUSTER_FILES_H
 #define MAITRED_NODE_IDENTITY_CLUSTER_FILES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/identity/curve_keys.h"

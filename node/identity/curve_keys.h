@@ -9,7 +9,6 @@
 #ifndef MAITRED_NODE_IDENTITY_CURVE_KEYS_H
 #define MAITRED_NODE_IDENTITY_CURVE_KEYS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/identity/identity_file.h"

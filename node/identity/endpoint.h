@@ -5,7 +5,6 @@
 #ifndef MAITRED_NODE_IDENTITY_ENDPOINT_H
 #define MAITRED_NODE_IDENTITY_ENDPOINT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ENDPOINT_HOST_BYTES_MAX 80 /* so that scheme, brackets and port have room beside it */

@@ -9,8 +9,8 @@
 #define SECRET_FILE_HEAD "maitre-cluster-secret 1\n"
 #define RING_FILE_HEAD "maitre-cluster-secret 2\n"
 
-_Static_assert(IDENTITY_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "Ed25519");
-_Static_assert(IDENTITY_SIGNATURE_BYTES == crypto_sign_BYTES, "Ed25519");
+static_assert (IDENTITY_PUBLIC_KEY_BYTES == crypto_sign_PUBLICKEYBYTES, "Ed25519");
+static_assert (IDENTITY_SIGNATURE_BYTES == crypto_sign_BYTES, "Ed25519");
 
 struct id identity_cluster_of_key (const uint8_t public_key[IDENTITY_PUBLIC_KEY_BYTES])
 {

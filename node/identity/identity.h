@@ -23,7 +23,6 @@
 #ifndef MAITRED_NODE_IDENTITY_IDENTITY_H
 #define MAITRED_NODE_IDENTITY_IDENTITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/identity/identity_file.h"

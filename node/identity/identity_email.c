@@ -4,7 +4,7 @@
 #define UNTIL_BYTES 8
 #define MAC_BYTES 16
 
-_Static_assert(IDENTITY_EMAIL_PROOF_SIZE == 2 * (UNTIL_BYTES + MAC_BYTES) + 1, "both in hexadecimal, and a NUL");
+static_assert (IDENTITY_EMAIL_PROOF_SIZE == 2 * (UNTIL_BYTES + MAC_BYTES) + 1, "both in hexadecimal, and a NUL");
 
 static void sign (const struct identity_keys *keys, const uint8_t *until, struct bytes email, uint8_t *mac)
 {

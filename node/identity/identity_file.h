@@ -10,7 +10,6 @@
 #ifndef MAITRED_NODE_IDENTITY_IDENTITY_FILE_H
 #define MAITRED_NODE_IDENTITY_IDENTITY_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "schemas/runtime/bytes.h"

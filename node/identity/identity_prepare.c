@@ -7,8 +7,8 @@
 
 #define VERDICT_BYTES 9
 
-_Static_assert(VERDICT_BYTES + PASSWORD_HASH_SIZE <= IDENTITY_PREPARED_SIZE, "a verdict and a hash fit");
-_Static_assert(1 + ID_SIZE + 8 <= IDENTITY_PREPARED_SIZE, "a refresh token's parts fit");
+static_assert (VERDICT_BYTES + PASSWORD_HASH_SIZE <= IDENTITY_PREPARED_SIZE, "a verdict and a hash fit");
+static_assert (1 + ID_SIZE + 8 <= IDENTITY_PREPARED_SIZE, "a refresh token's parts fit");
 
 static enum status add_hash (struct bytes password, uint8_t *prepared, size_t *len)
 {

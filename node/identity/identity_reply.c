@@ -13,8 +13,8 @@
 #define HOOK_KEY_BYTES 24
 #define HOOK_KEY_SIZE (sizeof HOOK_KEY_HEAD + HOOK_KEY_BYTES / 3 * 4)
 
-_Static_assert(HOOK_KEY_SIZE == IDENTITY_HOOK_SECRET_SIZE, "the prefix, the key in base64, and a NUL");
-_Static_assert(IDENTITY_HOOK_KEY_BYTES == 4 + crypto_generichash_KEYBYTES, "the secret's number, and the key");
+static_assert (HOOK_KEY_SIZE == IDENTITY_HOOK_SECRET_SIZE, "the prefix, the key in base64, and a NUL");
+static_assert (IDENTITY_HOOK_KEY_BYTES == 4 + crypto_generichash_KEYBYTES, "the secret's number, and the key");
 
 /* Encodes what was added to; the arena keeps only what the encoding took. */
 static enum status encode_reply (

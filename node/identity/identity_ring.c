@@ -8,9 +8,9 @@
 #define KDF_CONTEXT "maitreID"
 #define SLOT_BYTES (4 + IDENTITY_SECRET_BYTES)
 
-_Static_assert(IDENTITY_SECRET_BYTES == crypto_kdf_KEYBYTES, "the secret is the root of the derivation");
-_Static_assert(IDENTITY_RING_BYTES == crypto_sign_SEEDBYTES + IDENTITY_SECRETS_MAX * SLOT_BYTES, "seed, secrets");
-_Static_assert(IDENTITY_SEALED_BYTES == IDENTITY_RING_BYTES + crypto_box_SEALBYTES, "a sealed ring");
+static_assert (IDENTITY_SECRET_BYTES == crypto_kdf_KEYBYTES, "the secret is the root of the derivation");
+static_assert (IDENTITY_RING_BYTES == crypto_sign_SEEDBYTES + IDENTITY_SECRETS_MAX * SLOT_BYTES, "seed, secrets");
+static_assert (IDENTITY_SEALED_BYTES == IDENTITY_RING_BYTES + crypto_box_SEALBYTES, "a sealed ring");
 
 enum derived {
     DERIVED_TOKEN_SEED = 1,

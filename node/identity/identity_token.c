@@ -19,13 +19,13 @@
 #define REFRESH_BYTES (REFRESH_BODY_BYTES + IDENTITY_REFRESH_MAC_BYTES)
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
-_Static_assert(ID_SIZE >= crypto_generichash_BYTES_MIN, "an id is a hash");
-_Static_assert(TOKEN_CLAIMS_ENCODED_MAX <= MESSAGE_BYTES_MAX, "claims fit");
-_Static_assert(IDENTITY_TOKEN_SIZE >=
+static_assert (ID_SIZE >= crypto_generichash_BYTES_MIN, "an id is a hash");
+static_assert (TOKEN_CLAIMS_ENCODED_MAX <= MESSAGE_BYTES_MAX, "claims fit");
+static_assert (IDENTITY_TOKEN_SIZE >=
                    TOKEN_HEAD_LEN + sodium_base64_ENCODED_LEN (TOKEN_CLAIMS_ENCODED_MAX + crypto_sign_BYTES, BASE64),
     "every token fits its buffer");
-_Static_assert(IDENTITY_REFRESH_TOKEN_SIZE == sodium_base64_ENCODED_LEN (REFRESH_BYTES, BASE64), "fits exactly");
-_Static_assert(sizeof ((struct identity_claims *) 0)->name > NAME_TEXT_LEN_MAX, "every name fits its buffer");
+static_assert (IDENTITY_REFRESH_TOKEN_SIZE == sodium_base64_ENCODED_LEN (REFRESH_BYTES, BASE64), "fits exactly");
+static_assert (sizeof ((struct identity_claims *) 0)->name > NAME_TEXT_LEN_MAX, "every name fits its buffer");
 
 /* PASETO's pre-authentication encoding of (head, message, "", ""): what is signed cannot be split another way. */
 static size_t pae (uint8_t out[PAE_BYTES_MAX], struct bytes message)

@@ -14,7 +14,7 @@
 #define SECOND_FACTOR ",\"amr\":[\"otp\"]" /* RFC 8176 */
 #define SIGNATURE_TEXT_LEN (sodium_base64_ENCODED_LEN (crypto_sign_BYTES, BASE64) - 1)
 
-_Static_assert(
+static_assert (
     IDENTITY_WEB_TOKEN_SIZE >=
         IDENTITY_WEB_HEAD_SIZE + sodium_base64_ENCODED_LEN (CLAIMS_BYTES_MAX, BASE64) + SIGNATURE_TEXT_LEN + 2,
     "every token fits its buffer");

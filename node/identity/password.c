@@ -1,6 +1,5 @@
 #include "node/identity/password.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include <sodium.h>
@@ -9,7 +8,7 @@
 #define PASSWORD_MEMORY_BYTES ((size_t) 19456 * 1024)
 #define DIGEST_BYTES 32
 
-_Static_assert(PASSWORD_HASH_SIZE == crypto_pwhash_STRBYTES, "libsodium's string fits exactly");
+static_assert (PASSWORD_HASH_SIZE == crypto_pwhash_STRBYTES, "libsodium's string fits exactly");
 
 enum status password_hash (struct bytes password, char hash[PASSWORD_HASH_SIZE])
 {

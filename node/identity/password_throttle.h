@@ -15,7 +15,6 @@
 #ifndef MAITRED_NODE_IDENTITY_PASSWORD_THROTTLE_H
 #define MAITRED_NODE_IDENTITY_PASSWORD_THROTTLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/runtime/bytes.h"

@@ -5,9 +5,9 @@
 #include "schemas/generated/methods.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX <= LOG_ENTRY_CAUSES_COUNT_MAX, "each news has a cause");
-_Static_assert(TXN_VOTES_PARTS_COUNT_MAX <= LOG_ENTRY_CAUSES_COUNT_MAX, "each vote has a cause");
-_Static_assert(WORK_SAVE_REQUEST_DONE_COUNT_MAX <= LOG_ENTRY_TASKS_DONE_COUNT_MAX, "all tasks are named");
+static_assert (TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX <= LOG_ENTRY_CAUSES_COUNT_MAX, "each news has a cause");
+static_assert (TXN_VOTES_PARTS_COUNT_MAX <= LOG_ENTRY_CAUSES_COUNT_MAX, "each vote has a cause");
+static_assert (WORK_SAVE_REQUEST_DONE_COUNT_MAX <= LOG_ENTRY_TASKS_DONE_COUNT_MAX, "all tasks are named");
 
 static void add_cause (struct log_entry *entry, struct arena *arena, struct log_cause cause)
 {

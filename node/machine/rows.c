@@ -4,7 +4,7 @@
 
 #define NUMBER_BYTES_MAX ((size_t) 3) /* a length is below 2^21 */
 
-_Static_assert(STATE_VALUE_BYTES_MAX < 1 << (7 * NUMBER_BYTES_MAX), "every length is a number");
+static_assert (STATE_VALUE_BYTES_MAX < 1 << (7 * NUMBER_BYTES_MAX), "every length is a number");
 
 enum operation { REMOVE, PUT, PATCH, OPERATIONS = 4 };
 

@@ -6,7 +6,7 @@
 #define INTRODUCTION_FILE "introduction"
 #define CLAIM_HEAD "maitre-new-key 1"
 
-_Static_assert(sizeof CLAIM_HEAD - 1 + 8 + 8 + CURVE_KEY_BYTES == INTRODUCTION_CLAIM_BYTES, "head, node, change, key");
+static_assert (sizeof CLAIM_HEAD - 1 + 8 + 8 + CURVE_KEY_BYTES == INTRODUCTION_CLAIM_BYTES, "head, node, change, key");
 
 bool introduction_read (
     const struct node_config *config, struct bytes message, struct arena *arena, struct introduction *introduction)

@@ -6,7 +6,7 @@
 #define SILENCE_MS 2000 /* then the connection is made anew: ZeroMQ gives up for good after a refused key */
 #define PROPOSE_MS 1000
 
-_Static_assert(KEYRING_ENCODED_MAX <= 20000, "introduction.keyring holds any record of keys");
+static_assert (KEYRING_ENCODED_MAX <= 20000, "introduction.keyring holds any record of keys");
 
 void introduction_close (struct membership *membership)
 {

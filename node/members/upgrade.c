@@ -8,7 +8,7 @@
 #define WORD_FILE "upgrade" /* the operator's newest word on it, 8 bytes */
 #define ROLES_OPERATING (ROLE_OPERATOR | ROLE_ADMIN)
 
-_Static_assert(STORE_FORMAT == RULES_NEWEST, "a folder's format is the rules that were in force");
+static_assert (STORE_FORMAT == RULES_NEWEST, "a folder's format is the rules that were in force");
 
 bool upgrade_load (struct membership *membership, struct node_error *error)
 {

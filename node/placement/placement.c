@@ -6,9 +6,9 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/planted.h"
 
-_Static_assert(PLACEMENT_PHASE_WAITING < PLACEMENT_PHASE_DONE, "phases grow");
-_Static_assert(PLACEMENT_PHASE_NONE < PLACEMENT_PHASE_WAITING, "what does not move has no phase");
-_Static_assert(PLACEMENT_PHASE_DONE <= UINT8_MAX, "a phase is a byte of the record");
+static_assert (PLACEMENT_PHASE_WAITING < PLACEMENT_PHASE_DONE, "phases grow");
+static_assert (PLACEMENT_PHASE_NONE < PLACEMENT_PHASE_WAITING, "what does not move has no phase");
+static_assert (PLACEMENT_PHASE_DONE <= UINT8_MAX, "a phase is a byte of the record");
 
 struct placement placement_none (void)
 {

@@ -7,7 +7,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/planted.h"
 
-_Static_assert(PLACEMENT_SPREAD_IDS (1) == 4, "a change has ids for two replicas of a shard");
+static_assert (PLACEMENT_SPREAD_IDS (1) == 4, "a change has ids for two replicas of a shard");
 
 uint64_t placement_member_state (const struct placement *record, uint64_t node)
 {

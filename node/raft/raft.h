@@ -40,7 +40,6 @@
 #ifndef MAITRED_NODE_RAFT_RAFT_H
 #define MAITRED_NODE_RAFT_RAFT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,7 @@
 #define SILENCE_MS 250   /* a follower that has sent no pulse for so long gets heartbeats again */
 #define RENEWAL_MS 10000 /* and so does each, this long after its last reply */
 
-_Static_assert(TICK_MS % RAFT_PULSE_MS == 0, "a tick needs no wake-up of its own");
+static_assert (TICK_MS % RAFT_PULSE_MS == 0, "a tick needs no wake-up of its own");
 
 bool raft_rest_peer (const struct raft *raft, const struct raft_peer *peer)
 {

@@ -17,7 +17,6 @@
 #ifndef MAITRED_NODE_SERVICES_SERVICES_H
 #define MAITRED_NODE_SERVICES_SERVICES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/services/rule_set.h"

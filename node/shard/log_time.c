@@ -9,7 +9,7 @@
 #define STEP_MS_MIN 500 /* less is a delay of the network, or slewing */
 #define STALE_MS 5000   /* so long an entry may wait in a socket, or at the leader of a standby follower */
 
-_Static_assert(LOG_TIME_PATIENCE_MS < LOG_TIME_OFF_MS, "a cold leader waits for less than what counts as off");
+static_assert (LOG_TIME_PATIENCE_MS < LOG_TIME_OFF_MS, "a cold leader waits for less than what counts as off");
 
 struct reading {
     uint64_t time_ms;

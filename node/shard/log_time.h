@@ -20,7 +20,6 @@
 #ifndef MAITRED_NODE_SHARD_LOG_TIME_H
 #define MAITRED_NODE_SHARD_LOG_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LOG_TIME_OFF_MS 60000                   /* further than this from the median: the status says so */

@@ -7,7 +7,7 @@
 
 #define BLOCK_BYTES 16384
 
-_Static_assert(BLOCK_BYTES % sizeof (uint64_t) == 0, "a block is made of aligned words");
+static_assert (BLOCK_BYTES % sizeof (uint64_t) == 0, "a block is made of aligned words");
 
 struct output_block {
     struct output_block *next;

@@ -31,7 +31,6 @@
 #ifndef MAITRED_NODE_SHARD_SHARD_H
 #define MAITRED_NODE_SHARD_SHARD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

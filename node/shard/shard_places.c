@@ -20,7 +20,7 @@
 #define RECENT 256      /* who was told lately is not told again: a power of two */
 #define PENDING_MAX 512
 
-_Static_assert(PENDING_MAX > SERVICES_CONCERNED_MAX, "one event's people always fit");
+static_assert (PENDING_MAX > SERVICES_CONCERNED_MAX, "one event's people always fit");
 
 struct shard_pending {
     struct id who;

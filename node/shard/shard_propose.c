@@ -7,7 +7,7 @@
 #include "node/shard/shard_internal.h"
 #include "schemas/generated/log.h"
 
-_Static_assert(SHARD_SCRATCH_BYTES >= ENTRY_ARENA_BYTES, "an entry is made in the scratch arena");
+static_assert (SHARD_SCRATCH_BYTES >= ENTRY_ARENA_BYTES, "an entry is made in the scratch arena");
 
 /* ---- replies */
 

@@ -5,7 +5,7 @@
 
 #define SNAPSHOT_IDLE_MS 30000
 
-_Static_assert(SNAPSHOT_ABANDON_MS < SNAPSHOT_IDLE_MS, "the sender gives up first");
+static_assert (SNAPSHOT_ABANDON_MS < SNAPSHOT_IDLE_MS, "the sender gives up first");
 
 static void ack_emit (
     struct shard *self, const struct snapshot_chunk *chunk, uint64_t sequence, bool ok, bool installed)

@@ -18,7 +18,7 @@
 #define FOLLOWED_ROWS 500 /* heard news leave the state together */
 #define FOLLOWED_EVERY_MS 500
 
-_Static_assert(FOLLOWED_ROWS + TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX <= TXN_ROWS_MAX, "one entry takes all that was heard");
+static_assert (FOLLOWED_ROWS + TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX <= TXN_ROWS_MAX, "one entry takes all that was heard");
 
 enum ask_kind { ASK_VOTE = 1, ASK_FOLLOW, ASK_SETTLE };
 

@@ -22,7 +22,6 @@
 #ifndef MAITRED_NODE_TRANSPORT_TRANSPORT_H
 #define MAITRED_NODE_TRANSPORT_TRANSPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

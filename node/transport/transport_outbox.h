@@ -11,7 +11,6 @@
 #ifndef MAITRED_NODE_TRANSPORT_OUTBOX_H
 #define MAITRED_NODE_TRANSPORT_OUTBOX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -12,7 +12,6 @@
 #define MAITRED_NODE_TRANSPORT_STRANGERS_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -21,8 +21,8 @@
 #define ALARM_ROWS_PER_CHECK 1000
 #define ALARM_SHARDS_PER_CHECK 8
 
-_Static_assert(HEALTH_NODES_MAX == CLUSTER_NODES_MAX, "the facts have room for every node");
-_Static_assert(HEALTH_SYNCS == CORE_RECENT_SYNCS, "the diagnosis reads all recent syncs");
+static_assert (HEALTH_NODES_MAX == CLUSTER_NODES_MAX, "the facts have room for every node");
+static_assert (HEALTH_SYNCS == CORE_RECENT_SYNCS, "the diagnosis reads all recent syncs");
 
 /* ---- the worker and the backup, which the system shard knows */
 

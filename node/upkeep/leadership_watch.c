@@ -10,7 +10,7 @@
     (HEALTH_FAULT_DISK_FULL | HEALTH_FAULT_DISK_SLOW | HEALTH_FAULT_DISK_VERY_SLOW | HEALTH_FAULT_SWITCHED_DOWN |      \
         HEALTH_FAULT_STOPPING | HEALTH_FAULT_NETWORK_SLOW)
 
-_Static_assert(LEADERSHIP_NODES_MAX == CLUSTER_NODES_MAX, "the view has room for every node");
+static_assert (LEADERSHIP_NODES_MAX == CLUSTER_NODES_MAX, "the view has room for every node");
 
 static uint64_t longer (uint64_t a, uint64_t b)
 {

@@ -38,7 +38,7 @@ struct fiber {
     void *argument;
 };
 
-static _Thread_local struct fiber *resumed; /* makecontext cannot pass a pointer */
+static thread_local struct fiber *resumed; /* makecontext cannot pass a pointer */
 
 /* AddressSanitizer has to know which stack is in use, and which frames were abandoned. */
 #ifdef HAS_ASAN

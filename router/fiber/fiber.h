@@ -9,7 +9,6 @@
 #ifndef MAITRED_ROUTER_FIBER_FIBER_H
 #define MAITRED_ROUTER_FIBER_FIBER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct fiber;

@@ -19,7 +19,7 @@
 #define MIB (UINT64_C (1024) * 1024)
 #define PACKED_BYTES_MAX 65536 /* beyond this, one more copy would cost more than the frames do */
 
-_Static_assert(FRONT_CALLS_MAX == PACKED_CALLS_MAX, "any message can be packed");
+static_assert (FRONT_CALLS_MAX == PACKED_CALLS_MAX, "any message can be packed");
 
 struct front {
     struct front_options options;

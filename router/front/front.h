@@ -19,7 +19,6 @@
 #ifndef MAITRED_ROUTER_FRONT_FRONT_H
 #define MAITRED_ROUTER_FRONT_FRONT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

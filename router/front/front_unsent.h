@@ -10,7 +10,6 @@
 #ifndef MAITRED_ROUTER_FRONT_FRONT_UNSENT_H
 #define MAITRED_ROUTER_FRONT_FRONT_UNSENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/runtime/bytes.h"

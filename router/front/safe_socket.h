@@ -13,7 +13,6 @@
 #ifndef MAITRED_ROUTER_FRONT_SAFE_SOCKET_H
 #define MAITRED_ROUTER_FRONT_SAFE_SOCKET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -13,7 +13,6 @@
 #ifndef MAITRED_ROUTER_FRONT_ZAP_H
 #define MAITRED_ROUTER_FRONT_ZAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

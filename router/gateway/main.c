@@ -90,7 +90,7 @@ static void take_listen (struct gateway_options *options, const char *text)
     options->port = (uint16_t) program_number ("the port of --listen", colon + 1, 1, 65535);
 }
 
-static _Noreturn void print_openapi (void)
+[[noreturn]] static void print_openapi (void)
 {
     json_t *document = openapi_document ();
     if (document == NULL || json_dumpf (document, stdout, JSON_INDENT (1)) != 0 || fflush (stdout) != 0)

@@ -6,7 +6,6 @@
 #define MAITRED_ROUTER_ICS_ICS_FILE_H
 
 #include <libical/ical.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #define MAITRED_ROUTER_METRICS_METRICS_SERVER_H
 
 #include <netinet/in.h>
-#include <stdbool.h>
 
 #include "router/metrics/metrics_page.h"
 

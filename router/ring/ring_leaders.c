@@ -11,7 +11,7 @@
 
 #define NOBODY UINT32_MAX
 
-_Static_assert(RING_SHARDS_MAX < NOBODY, "no shard has the number of nobody");
+static_assert (RING_SHARDS_MAX < NOBODY, "no shard has the number of nobody");
 
 struct leaders {
     uint32_t *leader;                      /* by shard: which of its replicas leads */

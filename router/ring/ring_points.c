@@ -5,8 +5,8 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
-_Static_assert(
-    RING_MEMBERS_MAX *RING_WEIGHT_MAX *RING_VNODES_PER_WEIGHT <= 1 << 20, "all points fit some tens of megabytes");
+static_assert (
+    RING_MEMBERS_MAX * RING_WEIGHT_MAX * RING_VNODES_PER_WEIGHT <= 1 << 20, "all points fit some tens of megabytes");
 
 static uint64_t point_hash (const struct id *uuid, uint32_t vnode)
 {

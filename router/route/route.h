@@ -12,7 +12,6 @@
 #ifndef MAITRED_ROUTER_ROUTE_ROUTE_H
 #define MAITRED_ROUTER_ROUTE_ROUTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

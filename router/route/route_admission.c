@@ -8,7 +8,7 @@
 
 #define QUEUE_RETRY_MS_DEFAULT 10
 
-_Static_assert(ROUTE_RATE_MAX <= ROUTE_BURST_MAX, "a burst of one second is one that may be asked for");
+static_assert (ROUTE_RATE_MAX <= ROUTE_BURST_MAX, "a burst of one second is one that may be asked for");
 
 struct bucket {
     struct id principal;

@@ -31,7 +31,7 @@ static void add_row (struct view *view, uint32_t node, const struct cluster_shar
 
 static bool ask_node (struct sandbox *sandbox, uint32_t node, struct view *views)
 {
-    static _Alignas(max_align_t) uint8_t memory[STATUS_REPLY_ARENA_MAX];
+    static alignas (max_align_t) uint8_t memory[STATUS_REPLY_ARENA_MAX];
     struct status_request request = {.has_shards = true, .shards = true};
     struct maitre_call_options options = {.size = sizeof options, .node = node, .deadline_ms = STATUS_MS};
     struct maitre_reply *reply = NULL;

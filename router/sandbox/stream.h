@@ -5,8 +5,6 @@
 #ifndef MAITRED_ROUTER_SANDBOX_STREAM_H
 #define MAITRED_ROUTER_SANDBOX_STREAM_H
 
-#include <stdbool.h>
-
 #include "schemas/runtime/bytes.h"
 
 #define STREAM_GREETING_BYTES 64

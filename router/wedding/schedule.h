@@ -5,7 +5,6 @@
 #ifndef MAITRED_ROUTER_WEDDING_SCHEDULE_H
 #define MAITRED_ROUTER_WEDDING_SCHEDULE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef MAITRED_ROUTER_WORKER_ALLOW_H
 #define MAITRED_ROUTER_WORKER_ALLOW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/socket.h>
 

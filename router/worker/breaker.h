@@ -8,7 +8,6 @@
 #ifndef MAITRED_ROUTER_WORKER_BREAKER_H
 #define MAITRED_ROUTER_WORKER_BREAKER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BREAKER_FAILURES 3

@@ -5,7 +5,6 @@
 #ifndef MAITRED_ROUTER_WORKER_CALENDAR_LINE_H
 #define MAITRED_ROUTER_WORKER_CALENDAR_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

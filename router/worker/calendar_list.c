@@ -83,7 +83,7 @@ static void put_event (struct calendar_list *list, size_t at, const struct calen
 {
     struct calendar_feed_texts *texts = &list->feed->texts[at];
     struct maitred_portal_event *out = &list->feed->events[at];
-    _Static_assert(sizeof texts->uid == sizeof event->uid && sizeof texts->summary == sizeof event->summary &&
+    static_assert (sizeof texts->uid == sizeof event->uid && sizeof texts->summary == sizeof event->summary &&
                        sizeof texts->description == sizeof event->description,
         "the texts are copied whole");
     *out = (struct maitred_portal_event){.uid = put_text (texts->uid, event->uid),

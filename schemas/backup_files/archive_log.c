@@ -25,7 +25,7 @@ struct archive_log {
     const struct backup_key *key; /* of a writer */
     struct log_record header;     /* of a reader, like the fields below */
     struct bytes stored;
-    _Alignas(16) uint8_t arena[LOG_RECORD_ARENA_MAX + 64];
+    alignas (16) uint8_t arena[LOG_RECORD_ARENA_MAX + 64];
     uint8_t plain[STORED_BYTES_MAX];
     uint8_t record[HEAD_BYTES + LOG_RECORD_ENCODED_MAX + STORED_BYTES_MAX + BACKUP_DIGEST_BYTES];
 };

@@ -15,9 +15,9 @@
 #define TEXT_BYTES 128
 #define SPACE " \t\r\n"
 
-_Static_assert(BACKUP_KEY_BYTES == crypto_box_PUBLICKEYBYTES, "a public key");
-_Static_assert(BACKUP_KEY_BYTES == crypto_box_SECRETKEYBYTES, "a secret key");
-_Static_assert(BACKUP_SEAL_BYTES == crypto_box_SEALBYTES, "the ephemeral key and the tag");
+static_assert (BACKUP_KEY_BYTES == crypto_box_PUBLICKEYBYTES, "a public key");
+static_assert (BACKUP_KEY_BYTES == crypto_box_SECRETKEYBYTES, "a secret key");
+static_assert (BACKUP_SEAL_BYTES == crypto_box_SEALBYTES, "the ephemeral key and the tag");
 
 static enum status write_key (
     const char *path, const char *head, const uint8_t *key, mode_t mode, struct backup_error *error)

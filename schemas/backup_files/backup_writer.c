@@ -63,7 +63,7 @@ enum status backup_writer_new (const char *dir, uint32_t shard_count, const stru
     struct backup_writer **out, struct backup_error *error)
 {
     maitre_assert (shard_count < BACKUP_MANIFEST_IMAGES_COUNT_MAX);
-    struct backup_writer *writer = aligned_alloc (_Alignof(struct backup_writer), sizeof *writer);
+    struct backup_writer *writer = aligned_alloc (alignof (struct backup_writer), sizeof *writer);
     if (writer == NULL || sodium_init () < 0) {
         free (writer);
         return backup_fail_memory (error);

@@ -5,7 +5,6 @@
 #ifndef MAITRED_SCHEMAS_CODEGEN_LEXER_H
 #define MAITRED_SCHEMAS_CODEGEN_LEXER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

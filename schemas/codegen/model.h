@@ -17,7 +17,6 @@
 #ifndef MAITRED_SCHEMAS_CODEGEN_MODEL_H
 #define MAITRED_SCHEMAS_CODEGEN_MODEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_DATE_H
 #define MAITRED_SCHEMAS_FORMATS_DATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST, DATE_YEAR_FIRST, DATE_ISO_ONLY };

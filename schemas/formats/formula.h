@@ -5,8 +5,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_FORMULA_H
 #define MAITRED_SCHEMAS_FORMATS_FORMULA_H
 
-#include <stdbool.h>
-
 #include "schemas/runtime/bytes.h"
 
 bool formula_begins (struct bytes text);

@@ -6,7 +6,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_MONEY_H
 #define MAITRED_SCHEMAS_FORMATS_MONEY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define MONEY_TEXT_SIZE 40

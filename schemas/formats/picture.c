@@ -495,7 +495,7 @@ enum picture_verdict picture_clean (uint8_t *file, size_t *len)
 
 /* ---- storing a scan */
 
-_Static_assert(sizeof (struct picture_scan) == PICTURE_SCAN_PACKED_BYTES, "a scan is its words and its head");
+static_assert (sizeof (struct picture_scan) == PICTURE_SCAN_PACKED_BYTES, "a scan is its words and its head");
 
 void picture_scan_pack (const struct picture_scan *scan, uint8_t out[PICTURE_SCAN_PACKED_BYTES])
 {

@@ -14,7 +14,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_PICTURE_H
 #define MAITRED_SCHEMAS_FORMATS_PICTURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/runtime/bytes.h"

@@ -5,7 +5,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_TEXT_FILE_H
 #define MAITRED_SCHEMAS_FORMATS_TEXT_FILE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Removes a leading mark and the CR of each CRLF, fills the freed bytes with zeros, and returns the new length. */

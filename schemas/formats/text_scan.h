@@ -2,7 +2,6 @@
 #ifndef MAITRED_SCHEMAS_FORMATS_TEXT_SCAN_H
 #define MAITRED_SCHEMAS_FORMATS_TEXT_SCAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Returns the code point at *at and moves past it. For invalid UTF-8 it returns -1 and moves by one byte. */

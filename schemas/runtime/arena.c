@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert((ARENA_ALIGNMENT & (ARENA_ALIGNMENT - 1)) == 0, "addresses are rounded up by masking");
+static_assert ((ARENA_ALIGNMENT & (ARENA_ALIGNMENT - 1)) == 0, "addresses are rounded up by masking");
 
 void arena_init (struct arena *arena, void *buffer, size_t size)
 {

@@ -5,7 +5,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_BYTES_H
 #define MAITRED_SCHEMAS_RUNTIME_BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -13,7 +13,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_CODEC_H
 #define MAITRED_SCHEMAS_RUNTIME_CODEC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,9 +18,9 @@ struct encoder {
     struct codec_failure failure;
 };
 
-_Static_assert(CODEC_FIELDS_MAX <= UINT8_MAX + 1, "the index of a field fits into a byte");
-_Static_assert(CODEC_EVERYWHERE == 0 && (CODEC_STORED_ONLY & CODEC_REPLY_ONLY) == 0, "they are tested as bits");
-_Static_assert(sizeof (uint64_t) >= sizeof (size_t), "lengths are encoded as numbers");
+static_assert (CODEC_FIELDS_MAX <= UINT8_MAX + 1, "the index of a field fits into a byte");
+static_assert (CODEC_EVERYWHERE == 0 && (CODEC_STORED_ONLY & CODEC_REPLY_ONLY) == 0, "they are tested as bits");
+static_assert (sizeof (uint64_t) >= sizeof (size_t), "lengths are encoded as numbers");
 
 static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct codec_type *type, const uint8_t *value);
 

@@ -5,11 +5,11 @@
 #include <cbor.h>
 
 /* Heads with a number behind them come before those without: only the former may be longer than needed. */
-_Static_assert(
+static_assert (
     CODEC_ITEM_UINT < CODEC_ITEM_BOOL && CODEC_ITEM_NEGINT < CODEC_ITEM_BOOL, "numbers have a head with a length");
-_Static_assert(CODEC_ITEM_BYTES < CODEC_ITEM_BOOL && CODEC_ITEM_TEXT < CODEC_ITEM_BOOL, "so have strings");
-_Static_assert(CODEC_ITEM_ARRAY < CODEC_ITEM_BOOL && CODEC_ITEM_MAP < CODEC_ITEM_BOOL, "so have collections");
-_Static_assert(CODEC_ITEM_TAG < CODEC_ITEM_BOOL, "so have tags");
+static_assert (CODEC_ITEM_BYTES < CODEC_ITEM_BOOL && CODEC_ITEM_TEXT < CODEC_ITEM_BOOL, "so have strings");
+static_assert (CODEC_ITEM_ARRAY < CODEC_ITEM_BOOL && CODEC_ITEM_MAP < CODEC_ITEM_BOOL, "so have collections");
+static_assert (CODEC_ITEM_TAG < CODEC_ITEM_BOOL, "so have tags");
 
 static void on_uint8 (void *context, uint8_t value)
 {

@@ -5,7 +5,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_CURRENCY_H
 #define MAITRED_SCHEMAS_RUNTIME_CURRENCY_H
 
-#include <stdbool.h>
 #include <string.h>
 
 /* The currencies that do not have two decimals. */

@@ -6,7 +6,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_FEED_CURSOR_H
 #define MAITRED_SCHEMAS_RUNTIME_FEED_CURSOR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/runtime/bytes.h"

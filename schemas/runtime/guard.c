@@ -9,7 +9,7 @@ struct guard {
     struct guard_failure *failure;
 };
 
-static _Thread_local struct guard *current;
+static thread_local struct guard *current;
 
 bool guard_run (void (*function) (void *argument), void *argument, struct guard_failure *failure)
 {

@@ -11,8 +11,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_GUARD_H
 #define MAITRED_SCHEMAS_RUNTIME_GUARD_H
 
-#include <stdbool.h>
-
 /* The check that failed. The texts are static. */
 struct guard_failure {
     const char *check;

@@ -7,11 +7,11 @@
 #define ID_HASH_AT 6
 #define ID_RANDOM_AT 10
 
-_Static_assert(ID_HASH_AT == 6, "behind 48 bits of time");
-_Static_assert(ID_TIME_MS_MAX >> (8 * ID_HASH_AT - 1) == 1, "which is all of them");
-_Static_assert(ID_TEXT_LEN == 2 * ID_SIZE, "two digits a byte");
-_Static_assert(ID_RANDOM_AT + 6 == ID_SIZE, "and fills the id");
-_Static_assert(ID_RANDOM_AT == ID_HASH_AT + 4, "the random part follows the hash");
+static_assert (ID_HASH_AT == 6, "behind 48 bits of time");
+static_assert (ID_TIME_MS_MAX >> (8 * ID_HASH_AT - 1) == 1, "which is all of them");
+static_assert (ID_TEXT_LEN == 2 * ID_SIZE, "two digits a byte");
+static_assert (ID_RANDOM_AT + 6 == ID_SIZE, "and fills the id");
+static_assert (ID_RANDOM_AT == ID_HASH_AT + 4, "the random part follows the hash");
 
 static void put_u48 (uint8_t *out, uint64_t value)
 {

@@ -9,7 +9,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_IDS_H
 #define MAITRED_SCHEMAS_RUNTIME_IDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -27,7 +26,7 @@ struct id {
     uint8_t b[ID_SIZE];
 };
 
-_Static_assert(sizeof (struct id) == ID_SIZE, "an id is exactly its bytes");
+static_assert (sizeof (struct id) == ID_SIZE, "an id is exactly its bytes");
 
 /* The id made at time_ms (only its low 48 bits are kept) for a placement hash, with the low 48 bits of random48. */
 struct id id_make (uint64_t time_ms, uint32_t hash, uint64_t random48);

@@ -2,7 +2,7 @@
 
 #include <stddef.h>
 
-_Thread_local struct meter meter METER_TLS_MODEL = {.limit = METER_UNLIMITED};
+thread_local struct meter meter METER_TLS_MODEL = {.limit = METER_UNLIMITED};
 
 static const char used_up[] = "the work budget is used up";
 

@@ -32,7 +32,7 @@ struct meter {
 #else
 #define METER_TLS_MODEL __attribute__ ((tls_model ("initial-exec")))
 #endif
-extern _Thread_local struct meter meter METER_TLS_MODEL;
+extern thread_local struct meter meter METER_TLS_MODEL;
 
 void meter_reached (void);
 

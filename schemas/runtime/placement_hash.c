@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(ID_SIZE == 6 + 4 + 6, "a provider is placed by the time and the random part of its id");
+static_assert (ID_SIZE == 6 + 4 + 6, "a provider is placed by the time and the random part of its id");
 
 struct siphash {
     uint64_t v0, v1, v2, v3;

@@ -6,8 +6,6 @@
 #ifndef MAITRED_SCHEMAS_RUNTIME_REFERENCE_H
 #define MAITRED_SCHEMAS_RUNTIME_REFERENCE_H
 
-#include <stdbool.h>
-
 #include "schemas/runtime/bytes.h"
 #include "schemas/runtime/ids.h"
 

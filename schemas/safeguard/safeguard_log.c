@@ -1,6 +1,5 @@
 #include <poll.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <string.h>
 #include <unistd.h>
 

@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -140,7 +139,7 @@ static void wait_for_nodes (void)
     maitre_assert (shared->ready == NODES);
 }
 
-static _Noreturn void run_node (uint64_t self)
+[[noreturn]] static void run_node (uint64_t self)
 {
     struct pollfd polled[2], unused;
     void *context = zmq_ctx_new ();

@@ -225,7 +225,7 @@ static bool measure (struct group *group, const struct workload *workload)
 
 int main (void)
 {
-    static _Alignas(16) uint8_t scratch[SHARD_SCRATCH_BYTES];
+    static alignas (16) uint8_t scratch[SHARD_SCRATCH_BYTES];
     static struct group group;
     bool same = true;
     arena_init (&group.scratch, scratch, sizeof scratch);

@@ -163,7 +163,7 @@ static bool find_booking (struct calls_shard *shard, const struct calls_change *
 
 void calls_check_receipts (struct calls_shard *shard, const struct calls_change *change)
 {
-    static _Alignas(max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
+    static alignas (max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
     struct arena arena;
     struct bills bills;
     struct id about;

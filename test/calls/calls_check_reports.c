@@ -98,7 +98,7 @@ static int64_t counts_as (const struct checking *checking, const struct offer *o
 /* Of each posting in the folio. Before cluster version 5, a conversion has to guess it. */
 static const uint64_t *goodwill_of (struct checking *checking, struct folio_booking booking, struct folio *folio)
 {
-    static _Alignas(max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
+    static alignas (max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
     struct calls_shard *shard = checking->shard;
     struct arena arena;
     arena_init (&arena, memory, sizeof memory);

@@ -87,7 +87,7 @@ static void print_map (const struct codec_type *type, const uint8_t *map)
 
 static void print_call (const struct recent *call)
 {
-    static _Alignas(16) uint8_t memory[256 * 1024];
+    static alignas (16) uint8_t memory[256 * 1024];
     struct arena arena;
     arena_init (&arena, memory, sizeof memory);
     uint8_t *request = calls_zero (&arena, call->method->request->size + 1);

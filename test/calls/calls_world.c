@@ -109,7 +109,7 @@ void *calls_load (struct calls_world *world, enum table table, const struct id *
 
 void *calls_read (struct calls_shard *shard, uint32_t number, const void *request)
 {
-    static _Alignas(max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
+    static alignas (max_align_t) uint8_t memory[SERVICES_ARENA_BYTES_MIN];
     struct calls_world *world = shard->world;
     const struct method *method = method_by_number (number);
     uint8_t *body = arena_alloc (&world->entry_arena, method->request->encoded_max);

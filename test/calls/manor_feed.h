@@ -2,7 +2,6 @@
 #ifndef MAITRED_TEST_CALLS_MANOR_FEED_H
 #define MAITRED_TEST_CALLS_MANOR_FEED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,6 @@
 #ifndef MAITRED_TEST_FUZZ_FUZZ_H
 #define MAITRED_TEST_FUZZ_FUZZ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>

@@ -6,7 +6,6 @@
 #ifndef MAITRED_TEST_SCENARIO_RAFT_SCENARIO_H
 #define MAITRED_TEST_SCENARIO_RAFT_SCENARIO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

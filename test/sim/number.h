@@ -9,7 +9,6 @@
 #define MAITRED_TEST_SIM_NUMBER_H
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

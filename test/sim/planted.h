@@ -6,8 +6,6 @@
 #ifndef MAITRED_TEST_SIM_PLANTED_H
 #define MAITRED_TEST_SIM_PLANTED_H
 
-#include <stdbool.h>
-
 #include "schemas/runtime/planted.h"
 
 struct planted_entry {

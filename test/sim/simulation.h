@@ -9,7 +9,6 @@
 #define MAITRED_TEST_SIM_SIMULATION_H
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -55,7 +54,7 @@ extern struct simulation simulation;
 
 void sim_begin (const struct sim_options *options);
 /* Ends the process without cleaning up. */
-_Noreturn void sim_exit (int status);
+[[noreturn]] void sim_exit (int status);
 __attribute__ ((noreturn, format (printf, 1, 2))) void sim_fail (const char *format, ...);
 /* A line of the trace is always hashed, and printed on request. */
 __attribute__ ((format (printf, 1, 2))) void sim_trace (const char *format, ...);

@@ -6,7 +6,6 @@
 #ifndef MAITRED_TEST_SUPPORT_ALLOC_FAULT_H
 #define MAITRED_TEST_SUPPORT_ALLOC_FAULT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* From now on the n-th allocation fails, that one alone; 0: none. Counts start anew. */

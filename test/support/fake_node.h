@@ -65,14 +65,14 @@ struct fake_node {
         bad_requests;          /* half a call, or a header that does not decode; several calls where many is not said */
     _Atomic uint32_t messages; /* of requests but cluster.Ring */
     _Atomic uint32_t calls_most;       /* in one of them */
-    _Alignas(8) uint8_t storage[4096]; /* for values that a script makes */
+    alignas (8) uint8_t storage[4096]; /* for values that a script makes */
 };
 
 /* The ring as this node tells it: one row per shard. */
 static inline void fake_node_ring (
     const struct fake_node *node, struct ring_reply *ring, struct cluster_node *nodes, struct cluster_shard *shards)
 {
-    static _Thread_local uint8_t keys[FAKE_NODES_MAX][32];
+    static thread_local uint8_t keys[FAKE_NODES_MAX][32];
     uint32_t forbidden = node->forbidden;
     for (uint32_t i = 0; i < node->cluster_count; i++) {
         bool curve = node->cluster[i]->curve_public[0] != '\0';

@@ -16,7 +16,7 @@ struct logged_entries {
 
 static inline struct arena logged_entries_arena (void)
 {
-    static _Alignas(16) uint8_t memory[2 * SERVICES_ARENA_BYTES_MIN];
+    static alignas (16) uint8_t memory[2 * SERVICES_ARENA_BYTES_MIN];
     struct arena arena;
     arena_init (&arena, memory, sizeof memory);
     return arena;

@@ -6,7 +6,6 @@
 #ifndef MAITRED_TEST_SUPPORT_MONEY_MODEL_H
 #define MAITRED_TEST_SUPPORT_MONEY_MODEL_H
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

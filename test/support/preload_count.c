@@ -5,7 +5,6 @@
  */
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +16,7 @@
 
 enum count { CLIENT_ALLOCATIONS, OTHER_ALLOCATIONS, PROCESS_IDS, COUNTS };
 
-static _Thread_local uint64_t *counts __attribute__ ((tls_model ("initial-exec"))); /* NULL in other threads */
+static thread_local uint64_t *counts __attribute__ ((tls_model ("initial-exec"))); /* NULL in other threads */
 
 __attribute__ ((constructor)) static void open_counts (void)
 {
@@ -52,7 +51,7 @@ static void find_next (const char *name, void *function)
 
 EXPORT void *malloc (size_t size)
 {
-    static _Thread_local void *(*next) (size_t) __attribute__ ((tls_model ("initial-exec")));
+    static thread_local void *(*next) (size_t) __attribute__ ((tls_model ("initial-exec")));
     if (next == NULL)
         find_next ("malloc", &next);
     count_allocation (__builtin_return_address (0));
@@ -61,7 +60,7 @@ EXPORT void *malloc (size_t size)
 
 EXPORT void *calloc (size_t count, size_t size)
 {
-    static _Thread_local void *(*next) (size_t, size_t) __attribute__ ((tls_model ("initial-exec")));
+    static thread_local void *(*next) (size_t, size_t) __attribute__ ((tls_model ("initial-exec")));
     if (next == NULL)
         find_next ("calloc", &next);
     count_allocation (__builtin_return_address (0));

@@ -5,7 +5,6 @@
 #ifndef MAITRED_TEST_SUPPORT_RAW_CLIENT_H
 #define MAITRED_TEST_SUPPORT_RAW_CLIENT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -169,7 +169,7 @@ static void test_checksum64__sees_every_single_bit (void **state)
 static void test_arena__aligns_and_stops_at_its_end (void **state)
 {
     (void) state;
-    _Alignas(8) uint8_t buffer[65];
+    alignas (8) uint8_t buffer[65];
     struct arena arena;
     arena_init (&arena, buffer + 1, 64);
     assert_null (arena_alloc (&arena, 58)); /* the seven bytes up to the first aligned one are lost */

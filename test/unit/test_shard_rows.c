@@ -24,10 +24,10 @@ static size_t extra_bytes; /* that each call writes besides */
 static bool patches_counters;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
-__typeof__ (services_apply) __real_services_apply, __wrap_services_apply;
-__typeof__ (price_list_at) __real_price_list_at, __wrap_price_list_at;
-__typeof__ (service_refuse) __real_service_refuse, __wrap_service_refuse;
-__typeof__ (rows_add_put) __real_rows_add_put, __wrap_rows_add_put;
+typeof (services_apply) __real_services_apply, __wrap_services_apply;
+typeof (price_list_at) __real_price_list_at, __wrap_price_list_at;
+typeof (service_refuse) __real_service_refuse, __wrap_service_refuse;
+typeof (rows_add_put) __real_rows_add_put, __wrap_rows_add_put;
 
 static void add_number (struct buffer *out, size_t number)
 {

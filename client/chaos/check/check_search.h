@@ -14,7 +14,6 @@
 #ifndef MAITRED_CLIENT_CHAOS_CHECK_SEARCH_H
 #define MAITRED_CLIENT_CHAOS_CHECK_SEARCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

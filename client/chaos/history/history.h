@@ -13,7 +13,6 @@
 #define MAITRED_CLIENT_CHAOS_HISTORY_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -6,7 +6,6 @@
 #ifndef MAITRED_CLIENT_CHAOS_TIMINGS_H
 #define MAITRED_CLIENT_CHAOS_TIMINGS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

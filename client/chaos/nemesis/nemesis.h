@@ -15,7 +15,6 @@
 #ifndef CHAOS_NEMESIS_H
 #define CHAOS_NEMESIS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -10,8 +10,8 @@
 
 #include "client/chaos/nemesis/nemesis.h"
 
-_Static_assert(SCRIPT_FAMILIES == FAMILY_COUNT, "script_family_names lists the families");
-_Static_assert(SCRIPT_NODES_MAX == NEMESIS_NODES_MAX, "a scenario can use every node");
+static_assert (SCRIPT_FAMILIES == FAMILY_COUNT, "script_family_names lists the families");
+static_assert (SCRIPT_NODES_MAX == NEMESIS_NODES_MAX, "a scenario can use every node");
 
 static bool has (uint32_t set, uint32_t end)
 {

@@ -7,7 +7,6 @@
 #define CHAOS_NEMESIS_WRITER_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -28,7 +28,6 @@
 #ifndef CHAOS_PROXY_H
 #define CHAOS_PROXY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -15,7 +15,7 @@ enum {
     KIND_EMPTY,
     KIND_CHECK
 };
-_Static_assert(KIND_CHECK + SCRIPT_COMMANDS_MAX <= 64, "each kind has a bit");
+static_assert (KIND_CHECK + SCRIPT_COMMANDS_MAX <= 64, "each kind has a bit");
 
 typedef unsigned long long count_t;
 

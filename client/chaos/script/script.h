@@ -10,7 +10,6 @@
 #ifndef MAITRED_CLIENT_CHAOS_SCRIPT_H
 #define MAITRED_CLIENT_CHAOS_SCRIPT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,7 +1,6 @@
 #include "client/cli/cluster/support_log.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

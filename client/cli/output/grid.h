@@ -5,7 +5,6 @@
 #ifndef MAITRE_GRID_H
 #define MAITRE_GRID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

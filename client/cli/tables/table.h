@@ -9,7 +9,6 @@
 #ifndef MAITRE_TABLE_H
 #define MAITRE_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef MAITRE_IMPORT_ALLERGENS_H
 #define MAITRE_IMPORT_ALLERGENS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Reads a list such as "Milch, Eier", or "none", as a set of enum allergen. */

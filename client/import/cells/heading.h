@@ -5,8 +5,6 @@
 #ifndef MAITRE_IMPORT_HEADING_H
 #define MAITRE_IMPORT_HEADING_H
 
-#include <stdbool.h>
-
 enum heading_table { HEADING_OFFERS = 1, HEADING_BOOKINGS = 2 };
 
 enum meaning {

@@ -5,8 +5,6 @@
 #ifndef MAITRE_IMPORT_VALUES_H
 #define MAITRE_IMPORT_VALUES_H
 
-#include <stdbool.h>
-
 /* An address, a path or the name of an image file. */
 bool values_is_link (const char *text);
 /* An article number such as "A12" or "COF-250". */

@@ -8,7 +8,6 @@
 #ifndef MAITRE_IMPORT_WORDS_H
 #define MAITRE_IMPORT_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define WORDS_SIZE 256

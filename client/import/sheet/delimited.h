@@ -5,7 +5,6 @@
 #ifndef MAITRE_IMPORT_DELIMITED_H
 #define MAITRE_IMPORT_DELIMITED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

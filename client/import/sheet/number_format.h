@@ -5,8 +5,6 @@
 #ifndef MAITRE_IMPORT_NUMBER_FORMAT_H
 #define MAITRE_IMPORT_NUMBER_FORMAT_H
 
-#include <stdbool.h>
-
 enum number_kind { NUMBER_PLAIN, NUMBER_DATE, NUMBER_PERCENT };
 
 struct number_format {

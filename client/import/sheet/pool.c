@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define CHUNK_BYTES ((size_t) 65536)
-#define ALIGNMENT _Alignof(max_align_t)
+#define ALIGNMENT alignof (max_align_t)
 
 struct pool_block {
     struct pool_block *next;

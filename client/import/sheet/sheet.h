@@ -13,7 +13,6 @@
 #ifndef MAITRE_IMPORT_SHEET_H
 #define MAITRE_IMPORT_SHEET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "client/import/sheet/pool.h"

@@ -4,7 +4,7 @@
 #include "client/import/sheet/delimited.h"
 #include "client/import/sheet/sheet.h"
 
-_Static_assert(SHEET_COLUMNS_MAX == DELIMITED_CELLS_MAX, "a row that is too wide is refused with this number");
+static_assert (SHEET_COLUMNS_MAX == DELIMITED_CELLS_MAX, "a row that is too wide is refused with this number");
 
 #define SEPARATORS "\t;,|" /* of two that fit equally well, the earlier is taken */
 #define SAMPLE_ROWS (SHEET_TITLE_ROWS_MAX + 10)

@@ -189,8 +189,8 @@ enum table {
     TABLE_FORMER_PART,           /* reservation, part            empty: it has left, with a copy of the contact */
 };
 
-_Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");
-_Static_assert(1 + ID_SIZE + 8 + ID_SIZE <= KEY_BYTES_MAX, "the longest index key");
+static_assert (TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");
+static_assert (1 + ID_SIZE + 8 + ID_SIZE <= KEY_BYTES_MAX, "the longest index key");
 
 struct key {
     uint8_t b[KEY_BYTES_MAX];

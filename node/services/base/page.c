@@ -8,10 +8,10 @@
 #define TOKEN_HEAD_BYTES 11
 #define FINGERPRINT_SCRATCH_BYTES 4096
 
-_Static_assert(SERVICE_PAGE_ROWS_DEFAULT <= PAGE_SIZE_MAX, "the default is a page that may be asked for");
-_Static_assert(SERVICES_PAGE_TOKEN_BYTES_MAX <= PAGE_TOKEN_LEN_MAX, "the contract takes our tokens back");
-_Static_assert(TOKEN_HEAD_BYTES + SERVICE_PAGE_CURSOR_MAX == SERVICES_PAGE_TOKEN_BYTES_MAX, "the longest token");
-_Static_assert(TOKEN_HEAD_BYTES == 1 + sizeof (uint16_t) + sizeof (uint64_t), "version, shard, fingerprint");
+static_assert (SERVICE_PAGE_ROWS_DEFAULT <= PAGE_SIZE_MAX, "the default is a page that may be asked for");
+static_assert (SERVICES_PAGE_TOKEN_BYTES_MAX <= PAGE_TOKEN_LEN_MAX, "the contract takes our tokens back");
+static_assert (TOKEN_HEAD_BYTES + SERVICE_PAGE_CURSOR_MAX == SERVICES_PAGE_TOKEN_BYTES_MAX, "the longest token");
+static_assert (TOKEN_HEAD_BYTES == 1 + sizeof (uint16_t) + sizeof (uint64_t), "version, shard, fingerprint");
 
 static bool is_page_field (const struct codec_type *type, uint32_t key)
 {

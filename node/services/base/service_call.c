@@ -9,10 +9,10 @@
 #define CODEC_BYTE_WORK 3
 #define ZEROED_BYTES_PER_WORK 32
 
-_Static_assert(KEY_BYTES_MAX <= STATE_KEY_BYTES_MAX, "our keys are keys of the state");
-_Static_assert(
+static_assert (KEY_BYTES_MAX <= STATE_KEY_BYTES_MAX, "our keys are keys of the state");
+static_assert (
     SERVICE_PAGE_BYTES_MAX < SERVICES_ARENA_BYTES_MIN / 4, "a page and its encoding fit the arena of a read");
-_Static_assert(REFUSAL_ENCODED_MAX <= SERVICES_ARENA_BYTES_MIN / 2, "there is always room to refuse");
+static_assert (REFUSAL_ENCODED_MAX <= SERVICES_ARENA_BYTES_MIN / 2, "there is always room to refuse");
 
 typedef enum status encode_fn (
     const struct codec_type *type, const void *value, uint8_t *out, size_t out_size, size_t *out_len);

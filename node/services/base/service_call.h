@@ -17,7 +17,6 @@
 #ifndef MAITRED_NODE_SERVICES_BASE_SERVICE_CALL_H
 #define MAITRED_NODE_SERVICES_BASE_SERVICE_CALL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/services/base/keys.h"

@@ -14,9 +14,9 @@
 
 #define POSTING_WORK 2
 
-_Static_assert(FOLIO_ENTRY_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an entry is a value of the state");
-_Static_assert(FOLIO_ENTRY_LINES_COUNT_MAX == 2 * FOLIO_LINES_MAX, "a change can replace every line");
-_Static_assert((int) FOLIO_LINE_KIND_FEE == (int) INVOICE_LINE_KIND_FEE, "the kinds of an invoice come first");
+static_assert (FOLIO_ENTRY_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an entry is a value of the state");
+static_assert (FOLIO_ENTRY_LINES_COUNT_MAX == 2 * FOLIO_LINES_MAX, "a change can replace every line");
+static_assert ((int) FOLIO_LINE_KIND_FEE == (int) INVOICE_LINE_KIND_FEE, "the kinds of an invoice come first");
 
 /* What reservations and orders have in common. */
 struct summary {

@@ -6,7 +6,7 @@
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(PAYMENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a payment is a value of the state");
+static_assert (PAYMENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a payment is a value of the state");
 
 bool payment_load (struct service_call *call, const struct id *id, struct payment *payment)
 {

@@ -23,7 +23,7 @@
 #define PAGE_BYTES 28672 /* with one more change, the reply still fits a request's record */
 #define CURSOR_BYTES (8 + 4)
 
-_Static_assert(PAGE_BYTES + PROVIDER_CHANGE_ENCODED_MAX + 2048 <= OUTCOMES_REPLY_BYTES_MAX,
+static_assert (PAGE_BYTES + PROVIDER_CHANGE_ENCODED_MAX + 2048 <= OUTCOMES_REPLY_BYTES_MAX,
     "the reply of an undo can be recorded");
 
 static void set_problem (struct provider_change *shown, uint64_t outcome, const char *reason, const char *message)

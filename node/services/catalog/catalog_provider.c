@@ -23,8 +23,8 @@
 #define OWNER_MAILS_PER_DAY_MAX 50
 #define WRITERS (ROLE_STAFF | ROLE_OPERATOR | ROLE_ADMIN)
 
-_Static_assert(PROVIDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "and so is a provider");
-_Static_assert(OFFER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an offer is a value of the state");
+static_assert (PROVIDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "and so is a provider");
+static_assert (OFFER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an offer is a value of the state");
 
 bool catalog_provider_load (struct service_call *call, const struct id *id, struct provider *provider)
 {

@@ -155,7 +155,7 @@ static bool load_heir (
     return changes;
 }
 
-_Static_assert(RESOURCE_USERS_USERS_COUNT_MAX <= 64, "a bit for each user");
+static_assert (RESOURCE_USERS_USERS_COUNT_MAX <= 64, "a bit for each user");
 
 static uint64_t user_bit (const struct resource_users *users, const struct id *offer)
 {

@@ -44,7 +44,7 @@
 #include "node/services/pricing/promotion.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(METHOD_NUMBER_MAX <= UINT16_MAX, "the table is short enough to be indexed by number");
+static_assert (METHOD_NUMBER_MAX <= UINT16_MAX, "the table is short enough to be indexed by number");
 
 static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_REGISTER] = {.apply = auth_register_apply, .prepare = auth_register_prepare, .anonymous = true},

@@ -7,8 +7,8 @@
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/generated/pay.h"
 
-_Static_assert(PRICING_TAX_RATES_MAX == RECEIPT_TAXES_COUNT_MAX, "a receipt shows every tax rate");
-_Static_assert(PRICING_LINES_MAX <= RECEIPT_LINES_COUNT_MAX, "a receipt shows every line");
+static_assert (PRICING_TAX_RATES_MAX == RECEIPT_TAXES_COUNT_MAX, "a receipt shows every tax rate");
+static_assert (PRICING_LINES_MAX <= RECEIPT_LINES_COUNT_MAX, "a receipt shows every line");
 
 /* ---- old lines */
 

@@ -18,8 +18,6 @@
 #ifndef MAITRED_NODE_STORE_FOLDER_REGISTRY_H
 #define MAITRED_NODE_STORE_FOLDER_REGISTRY_H
 
-#include <stdbool.h>
-
 #include "node/services/state_sum.h"
 #include "node/store/folder/store.h"
 

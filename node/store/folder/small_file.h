@@ -5,8 +5,6 @@
 #ifndef MAITRED_NODE_STORE_FOLDER_SMALL_FILE_H
 #define MAITRED_NODE_STORE_FOLDER_SMALL_FILE_H
 
-#include <stdbool.h>
-
 #include "node/store/folder/store.h"
 
 /* Replaces dir/name. INTERNAL when the file system refuses at any step, RESOURCE_EXHAUSTED without memory; the old content

@@ -36,7 +36,6 @@
 #ifndef MAITRED_NODE_STORE_FOLDER_STORE_H
 #define MAITRED_NODE_STORE_FOLDER_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -38,7 +38,7 @@ void state_pace_write_back (size_t bytes)
 /* A slice that was late earns no credit, so no burst follows a pause. */
 static void pace (struct database *state, size_t bytes)
 {
-    static _Thread_local uint64_t slice_bytes, slice_begun_ns;
+    static thread_local uint64_t slice_bytes, slice_begun_ns;
     slice_bytes += bytes;
     if (slice_bytes < SLICE_BYTES)
         return;

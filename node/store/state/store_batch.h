@@ -10,7 +10,6 @@
 #ifndef MAITRED_NODE_STORE_STATE_STORE_BATCH_H
 #define MAITRED_NODE_STORE_STATE_STORE_BATCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,6 @@
 #ifndef MAITRED_NODE_STORE_TABLE_TREE_H
 #define MAITRED_NODE_STORE_TABLE_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -121,7 +121,7 @@ static void add_part (struct exchange *exchange, struct demand *demand, const st
 
 static void add_items (struct exchange *exchange, struct demand *demand, const struct reserve_item *items, size_t count)
 {
-    _Static_assert(RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX == RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX, "parts has room");
+    static_assert (RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX == RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX, "parts has room");
     for (size_t i = 0; i < count; i++)
         add_part (exchange, demand, &items[i].offer,
             (items[i].has_count ? items[i].count : 1) * (items[i].has_quantity ? items[i].quantity : 1));

@@ -34,7 +34,7 @@ static bool take_size (struct exchange *exchange, const json_t *json)
 
 static bool take_token (struct exchange *exchange, enum resource_paging paging, const json_t *json)
 {
-    _Alignas(max_align_t) uint8_t memory[128];
+    alignas (max_align_t) uint8_t memory[128];
     struct arena arena;
     struct bytes token = {0};
     char *position = exchange->paging.position;

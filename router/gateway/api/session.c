@@ -80,7 +80,7 @@ static bool read_claims (const char *token, struct token_claims *claims)
 /* A program sends the same token with each request, so the latest one is read only once. */
 static bool recall_claims (const char *token, struct token_claims *claims)
 {
-    static _Thread_local struct {
+    static thread_local struct {
         char token[GATEWAY_TOKEN_MAX + 1];
         struct token_claims claims;
         bool read;

@@ -18,8 +18,8 @@ struct budget_task {
     bool is_paused;
 };
 
-_Thread_local int64_t budget_left;
-static _Thread_local struct budget_task *running;
+thread_local int64_t budget_left;
+static thread_local struct budget_task *running;
 
 void budget_pause (void)
 {

@@ -13,7 +13,6 @@
 #ifndef MAITRED_ROUTER_GATEWAY_BUDGET_BUDGET_H
 #define MAITRED_ROUTER_GATEWAY_BUDGET_BUDGET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -45,7 +44,7 @@ bool budget_task_run (struct budget_task *task, void (*function) (void *), void 
 void budget_copy (void *to, const void *from, size_t len);
 
 /* Both are only for budget_spend. */
-extern _Thread_local int64_t budget_left;
+extern thread_local int64_t budget_left;
 void budget_pause (void);
 
 static inline void budget_spend (size_t units)

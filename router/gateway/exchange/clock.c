@@ -20,8 +20,8 @@ uint64_t gateway_now_ms (void)
 
 uint64_t gateway_random (void)
 {
-    static _Thread_local uint64_t drawn[32]; /* with one system call */
-    static _Thread_local size_t left;
+    static thread_local uint64_t drawn[32]; /* with one system call */
+    static thread_local size_t left;
     if (left == 0) {
         randombytes_buf (drawn, sizeof drawn);
         left = sizeof drawn / sizeof *drawn;

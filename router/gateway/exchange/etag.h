@@ -2,7 +2,6 @@
 #ifndef MAITRED_ROUTER_GATEWAY_EXCHANGE_ETAG_H
 #define MAITRED_ROUTER_GATEWAY_EXCHANGE_ETAG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Whether If-None-Match names this tag of the gateway's. `header` may be NULL, and `tag` empty. */

@@ -67,7 +67,7 @@ static const struct web_route *find_written (const struct web_route *route)
 /* The answer is remembered, because every write asks, and finding it compares the paths of all routes. */
 const struct web_route *resource_written (const struct web_route *route)
 {
-    static _Thread_local const struct web_route *asked, *getter;
+    static thread_local const struct web_route *asked, *getter;
     if (route != asked)
         getter = find_written (route);
     asked = route;

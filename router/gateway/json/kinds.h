@@ -7,7 +7,6 @@
 #ifndef MAITRED_ROUTER_GATEWAY_KINDS_H
 #define MAITRED_ROUTER_GATEWAY_KINDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/zone/zone.h"

@@ -5,7 +5,6 @@
 #ifndef MAITRED_ROUTER_GATEWAY_WHEN_H
 #define MAITRED_ROUTER_GATEWAY_WHEN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "schemas/zone/when_write.h"

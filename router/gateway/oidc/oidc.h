@@ -13,7 +13,6 @@
 
 #include <jansson.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #define OIDC_RANDOM_SIZE 65   /* 256 bits in hexadecimal */
 #define OIDC_LOGIN_S 600      /* how long a login may take */

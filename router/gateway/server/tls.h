@@ -6,7 +6,6 @@
 #define MAITRED_ROUTER_GATEWAY_TLS_H
 
 #include <gnutls/abstract.h>
-#include <stdbool.h>
 
 /* RFC 8996 forbids TLS 1.0 and 1.1. RSA key exchange has no forward secrecy, and uses the key a round trip after
  * tls_choose, when tls_load may have freed it. */

@@ -1,7 +1,6 @@
 /* Services refuse a sender or report a quota at any step and with any code, so only a clear refusal is final. */
 #include "router/worker/mail/mail_refusal.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})

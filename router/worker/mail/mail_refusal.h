@@ -2,8 +2,6 @@
 #ifndef MAITRED_ROUTER_WORKER_MAIL_MAIL_REFUSAL_H
 #define MAITRED_ROUTER_WORKER_MAIL_MAIL_REFUSAL_H
 
-#include <stdbool.h>
-
 enum mail_refusal {
     MAIL_REFUSAL_UNCLEAR,   /* or temporary */
     MAIL_REFUSAL_SENDER,    /* it concerns all mail, until the operator has repaired it */

@@ -4,8 +4,8 @@
 #define SURCHARGE_MINOR 7
 
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
-__typeof__ (price_list_at) __real_price_list_at, __wrap_price_list_at;
-__typeof__ (service_refuse) __real_service_refuse, __wrap_service_refuse;
+typeof (price_list_at) __real_price_list_at, __wrap_price_list_at;
+typeof (service_refuse) __real_service_refuse, __wrap_service_refuse;
 
 uint64_t __wrap_price_list_at (const struct price_list *list, uint64_t bucket)
 {

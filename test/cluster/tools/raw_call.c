@@ -11,7 +11,6 @@
  * all, a key pair that nobody knows, or the file's client key towards a server key that is not the node's.
  */
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -9,7 +9,6 @@
 #ifndef MAITRED_TEST_SIM_OS_DISK_H
 #define MAITRED_TEST_SIM_OS_DISK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

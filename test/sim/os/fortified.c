@@ -5,7 +5,7 @@
 #include "test/sim/os/os.h"
 
 #define FORTIFIED(result, name, ...)                                                                                   \
-    __typeof__ (name) simulated_##name;                                                                                \
+    typeof (name) simulated_##name;                                                                                    \
     result simulated___##name##_chk (__VA_ARGS__);                                                                     \
     result simulated___##name##_chk (__VA_ARGS__)
 

@@ -6,11 +6,11 @@
 
 #include "test/sim/os/os.h"
 
-__typeof__ (malloc) __real_malloc, __wrap_malloc;
-__typeof__ (calloc) __real_calloc, __wrap_calloc;
-__typeof__ (realloc) __real_realloc, __wrap_realloc;
-__typeof__ (aligned_alloc) __real_aligned_alloc, __wrap_aligned_alloc;
-__typeof__ (free) __real_free, __wrap_free;
+typeof (malloc) __real_malloc, __wrap_malloc;
+typeof (calloc) __real_calloc, __wrap_calloc;
+typeof (realloc) __real_realloc, __wrap_realloc;
+typeof (aligned_alloc) __real_aligned_alloc, __wrap_aligned_alloc;
+typeof (free) __real_free, __wrap_free;
 
 struct block {
     void *memory;

@@ -23,7 +23,7 @@
 
 /* Begins the definition of a substitute, and has the compiler compare its type with the original's. */
 #define SIMULATED(result, name, ...)                                                                                   \
-    __typeof__ (name) simulated_##name;                                                                                \
+    typeof (name) simulated_##name;                                                                                    \
     result simulated_##name (__VA_ARGS__)
 #define UNUSED __attribute__ ((unused))
 

@@ -103,7 +103,7 @@ SIMULATED (int, getnameinfo, const struct sockaddr *address, socklen_t len, char
 
 /* ---- the process */
 
-_Noreturn void simulated__exit (int status);
+[[noreturn]] void simulated__exit (int status);
 void simulated__exit (int status)
 {
     maitre_assert (os.process->on_exit != NULL);

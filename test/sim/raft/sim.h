@@ -18,7 +18,6 @@
 #ifndef MAITRED_TEST_SIM_SIM_H
 #define MAITRED_TEST_SIM_SIM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

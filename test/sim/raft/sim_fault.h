@@ -5,7 +5,6 @@
 #ifndef MAITRED_TEST_SIM_SIM_FAULT_H
 #define MAITRED_TEST_SIM_SIM_FAULT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sim;

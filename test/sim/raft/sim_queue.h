@@ -5,7 +5,6 @@
 #ifndef MAITRED_TEST_SIM_SIM_QUEUE_H
 #define MAITRED_TEST_SIM_SIM_QUEUE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

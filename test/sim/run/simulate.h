@@ -10,7 +10,6 @@
 #ifndef MAITRED_TEST_SIM_RUN_SIMULATE_H
 #define MAITRED_TEST_SIM_RUN_SIMULATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

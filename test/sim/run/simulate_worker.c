@@ -24,7 +24,7 @@ uint64_t simulate_clock_us (void)
     return (uint64_t) now.tv_sec * 1000000 + (uint64_t) now.tv_nsec / 1000;
 }
 
-static _Noreturn void become (const struct simulate *self, const char *const *arguments)
+[[noreturn]] static void become (const struct simulate *self, const char *const *arguments)
 {
     const char *all[ARGUMENTS_MAX] = {self->simulator};
     size_t n = 1;

@@ -97,7 +97,7 @@ static bool read_script (char text[FILE_BYTES_MAX + 1], size_t *len)
     return false;
 }
 
-static _Noreturn void simulate (bool trace)
+[[noreturn]] static void simulate (bool trace)
 {
     sim_begin (&(struct sim_options){.seed = scenario.seed, .trace = trace, .services = true});
     simulation.on_failure = on_violation;

@@ -12,7 +12,7 @@ struct content {
     zmq_free_fn *release;
 };
 
-_Static_assert(sizeof (struct content) <= sizeof (zmq_msg_t), "it must fit");
+static_assert (sizeof (struct content) <= sizeof (zmq_msg_t), "it must fit");
 
 static struct frame *frame_new (struct bytes data)
 {

@@ -107,12 +107,12 @@ void connection_send (struct pipe *pipe, struct message *message);
 void connection_close (struct pipe *pipe);
 void connection_authenticated (const struct message *zap_reply);
 
-__typeof__ (zmq_close) simulated_zmq_close;
-__typeof__ (zmq_setsockopt) simulated_zmq_setsockopt;
-__typeof__ (zmq_send) simulated_zmq_send;
-__typeof__ (zmq_msg_recv) simulated_zmq_msg_recv;
-__typeof__ (zmq_msg_close) simulated_zmq_msg_close;
-__typeof__ (zmq_msg_data) simulated_zmq_msg_data;
-__typeof__ (zmq_msg_size) simulated_zmq_msg_size;
+typeof (zmq_close) simulated_zmq_close;
+typeof (zmq_setsockopt) simulated_zmq_setsockopt;
+typeof (zmq_send) simulated_zmq_send;
+typeof (zmq_msg_recv) simulated_zmq_msg_recv;
+typeof (zmq_msg_close) simulated_zmq_msg_close;
+typeof (zmq_msg_data) simulated_zmq_msg_data;
+typeof (zmq_msg_size) simulated_zmq_msg_size;
 
 #endif

@@ -142,8 +142,8 @@ static void test_client_around__nothing_new_is_sent_where_the_connection_broke (
     fake_node_stop (&node);
 }
 
-static _Thread_local uint64_t signals; /* 0: none; else about every second of the calls below ends with one */
-static _Thread_local int contexts_left;
+static thread_local uint64_t signals; /* 0: none; else about every second of the calls below ends with one */
+static thread_local int contexts_left;
 
 /* As libzmq does: what its IO thread reported is taken in, the edge with it, and then comes a signal. */
 static bool interrupted (void *socket)

@@ -19,7 +19,7 @@ static struct arena arena;
 
 static int set_up (void **state)
 {
-    static _Alignas(16) uint8_t memory[65536];
+    static alignas (16) uint8_t memory[65536];
     const uint8_t secret[IDENTITY_SECRET_BYTES] = {1};
     (void) state;
     arena_init (&arena, memory, sizeof memory);

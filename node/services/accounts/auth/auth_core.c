@@ -13,9 +13,9 @@
     BYTES_LITERAL ("$argon2id$v=19$m=19456,t=2,p=1$nGRR08qv5gtxhnwo7kEcTg$VcS0bjWZA84iEL39h2BOZHZmtLzd6f5hRh/"         \
                    "ZErk4X2o")
 
-_Static_assert(USER_RECORD_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a user is a value of the state");
-_Static_assert(1 + LOGIN_LEN_MAX <= KEY_BYTES_MAX, "a login is a key");
-_Static_assert(VERDICT_BYTES == 1 + sizeof (uint64_t), "a verdict is a byte, and the version of what it is about");
+static_assert (USER_RECORD_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a user is a value of the state");
+static_assert (1 + LOGIN_LEN_MAX <= KEY_BYTES_MAX, "a login is a key");
+static_assert (VERDICT_BYTES == 1 + sizeof (uint64_t), "a verdict is a byte, and the version of what it is about");
 
 struct id auth_user_id (struct bytes normalised_login)
 {

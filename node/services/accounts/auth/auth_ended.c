@@ -7,7 +7,7 @@
 /* As long as a node may take a token: its life, and the slack for clocks that differ; twice that, for clocks of shards do, too. */
 #define KEPT_MS (2 * (AUTH_ACCESS_TTL_MS + 60000))
 
-_Static_assert(LIST_ENDED_TOKENS_REPLY_ENDED_COUNT_MAX >= AUTH_ENDED_TOKENS_MAX, "a list holds all rows");
+static_assert (LIST_ENDED_TOKENS_REPLY_ENDED_COUNT_MAX >= AUTH_ENDED_TOKENS_MAX, "a list holds all rows");
 
 struct rows {
     struct service_call *call;

@@ -7,8 +7,8 @@
 #define REFRESH_BYTES (1 + ID_SIZE + 8)
 #define VERDICT_OURS 1
 
-_Static_assert(VERDICT_OURS != 0, "a verdict of zeros is none of ours");
-_Static_assert(AUTH_ACCESS_TTL_MS < AUTH_SESSION_TTL_MS, "a session outlives the access that follows from it");
+static_assert (VERDICT_OURS != 0, "a verdict of zeros is none of ours");
+static_assert (AUTH_ACCESS_TTL_MS < AUTH_SESSION_TTL_MS, "a session outlives the access that follows from it");
 
 static struct key session_key (const struct id *user, const struct id *session)
 {

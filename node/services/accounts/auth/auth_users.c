@@ -7,7 +7,7 @@
 
 #define VERDICT_BYTES 9
 
-_Static_assert(AUTH_NOBODY_VERSION < 1, "the first version of anybody's credentials is not nobody's");
+static_assert (AUTH_NOBODY_VERSION < 1, "the first version of anybody's credentials is not nobody's");
 
 /* A PHC string out of call->prepared. False after refusing. */
 bool auth_read_hash (struct service_call *call, struct bytes hash)

@@ -2,7 +2,7 @@
 
 #include "node/services/base/rights.h"
 
-_Static_assert(LEGAL_TEXTS_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a revision is a value of the state");
+static_assert (LEGAL_TEXTS_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a revision is a value of the state");
 
 static struct key revision_key (const struct id *provider, uint64_t revision)
 {

@@ -5,7 +5,7 @@
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(LIST_MEMBERS_REPLY_MEMBERS_COUNT_MAX >= MEMBERS_MAX, "a list holds all members");
+static_assert (LIST_MEMBERS_REPLY_MEMBERS_COUNT_MAX >= MEMBERS_MAX, "a list holds all members");
 
 struct gathered {
     struct id *ids;

@@ -27,8 +27,8 @@ struct export
     size_t scanned; /* messages of one page */
 };
 
-_Static_assert(EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_INVOICES_COUNT_MAX, "a page may have only invoices");
-_Static_assert(EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_GROUPS_COUNT_MAX, "or only groups");
+static_assert (EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_INVOICES_COUNT_MAX, "a page may have only invoices");
+static_assert (EXPORT_REPLY_ROWS_COUNT_MAX <= EXPORT_REPLY_GROUPS_COUNT_MAX, "or only groups");
 
 /* A membership and its groups come together, so a page can be over its limit by one. */
 static bool has_room (struct export *export, size_t bytes)

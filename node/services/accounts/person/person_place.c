@@ -2,8 +2,8 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(PERSON_PLACE_BYTES == 2 + ID_SIZE + sizeof (uint64_t), "stage, started, row, number");
-_Static_assert(PERSON_PLACE_BYTES <= SERVICE_PAGE_CURSOR_MAX, "and a page's token holds it");
+static_assert (PERSON_PLACE_BYTES == 2 + ID_SIZE + sizeof (uint64_t), "stage, started, row, number");
+static_assert (PERSON_PLACE_BYTES <= SERVICE_PAGE_CURSOR_MAX, "and a page's token holds it");
 
 bool person_place_read (struct bytes cursor, struct person_place *place)
 {

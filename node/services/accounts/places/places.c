@@ -8,7 +8,7 @@
 
 #define TOLD_BYTES 16
 
-_Static_assert(TOLD_BYTES == 2 * sizeof (uint64_t), "cluster, event");
+static_assert (TOLD_BYTES == 2 * sizeof (uint64_t), "cluster, event");
 
 static struct key place_key (const struct id *who, uint32_t shard)
 {

@@ -6,7 +6,7 @@
 
 #define PRICES_MAX 512 /* of one offer */
 
-_Static_assert(CHANGE_RECORD_ENCODED_MAX - BOOKING_PRICES_ENCODED_MAX <= STATE_VALUE_BYTES_MAX &&
+static_assert (CHANGE_RECORD_ENCODED_MAX - BOOKING_PRICES_ENCODED_MAX <= STATE_VALUE_BYTES_MAX &&
                    BOOKING_PRICES_ENCODED_MAX + 1024 <= STATE_VALUE_BYTES_MAX,
     "a change of an offer, or of a booking, is a value of the state");
 

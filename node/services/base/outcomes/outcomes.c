@@ -11,9 +11,9 @@
 #define META_BYTES_RULES (META_BYTES + 56)
 #define AHEAD_SHARE 4 /* of the table */
 
-_Static_assert(META_BYTES <= STATE_VALUE_BYTES_MAX, "and so is the bookkeeping");
-_Static_assert(REQUEST_RECORD_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a record is a value of the state");
-_Static_assert(META_BYTES == 1 + 4 * sizeof (uint64_t) + ID_SIZE, "a version, four numbers and the horizon");
+static_assert (META_BYTES <= STATE_VALUE_BYTES_MAX, "and so is the bookkeeping");
+static_assert (REQUEST_RECORD_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a record is a value of the state");
+static_assert (META_BYTES == 1 + 4 * sizeof (uint64_t) + ID_SIZE, "a version, four numbers and the horizon");
 
 bool outcomes_meta_load (struct state *state, struct service_meta *meta)
 {

@@ -6,7 +6,7 @@
 /* What an answer puts around the body that it tells of. */
 #define OUTCOME_AROUND_BYTES_MAX (OUTCOME_REPLY_ENCODED_MAX - 65536)
 
-_Static_assert(LOGIN_REPLY_ENCODED_MAX + OUTCOME_AROUND_BYTES_MAX <= OUTCOMES_REPLY_BYTES_MAX,
+static_assert (LOGIN_REPLY_ENCODED_MAX + OUTCOME_AROUND_BYTES_MAX <= OUTCOMES_REPLY_BYTES_MAX,
     "an answer about the longest reply is one that a record may hold");
 
 static void answer (struct service_call *call, enum outcome_state state, const struct request_record *record)

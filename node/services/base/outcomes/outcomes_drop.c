@@ -3,7 +3,7 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(
+static_assert (
     OUTCOMES_ROWS_MAX * sizeof (struct key) <= SERVICES_ARENA_BYTES_MIN / 2, "the keys of one entry fit its arena");
 
 struct gather {

@@ -16,7 +16,7 @@ struct row {
     uint64_t held, confirmed; /* of an index row: its value's checksum, and 0 */
 };
 
-_Static_assert(1 + ID_SIZE + 8 + ID_SIZE <= 60, "the longest index key fits a row");
+static_assert (1 + ID_SIZE + 8 + ID_SIZE <= 60, "the longest index key fits a row");
 
 struct rows {
     struct row *rows;

@@ -21,7 +21,7 @@ uint64_t folio_print_line (uint64_t print, const struct invoice_line *line)
     return folio_print (print, (uint64_t) line->amount_minor);
 }
 
-_Static_assert(RESERVE_PRICE_LINES_MAX < FOLIO_LINES_MAX, "the last line of a full folio is a fee");
+static_assert (RESERVE_PRICE_LINES_MAX < FOLIO_LINES_MAX, "the last line of a full folio is a fee");
 
 void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
 {

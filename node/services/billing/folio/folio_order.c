@@ -8,8 +8,8 @@
 #define OPTION_SEPARATOR " + "
 #define MORE_OPTIONS " + ..."
 
-_Static_assert(3 * ORDER_LINES_COUNT_MAX + 1 < FOLIO_LINES_MAX, "the lines, a discount and a fee at each rate, a tip");
-_Static_assert(NAME_TEXT_LEN_MAX + sizeof MORE_OPTIONS <= INVOICE_LINE_NAME_LEN_MAX, "a name is never cut");
+static_assert (3 * ORDER_LINES_COUNT_MAX + 1 < FOLIO_LINES_MAX, "the lines, a discount and a fee at each rate, a tip");
+static_assert (NAME_TEXT_LEN_MAX + sizeof MORE_OPTIONS <= INVOICE_LINE_NAME_LEN_MAX, "a name is never cut");
 
 bool folio_order_is_void (const struct order *order)
 {

@@ -9,8 +9,8 @@
 #define REF_BYTES (ID_SIZE + 8)
 #define LEAP_DAYS_BEFORE_1970 477
 
-_Static_assert(INVOICE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an invoice is a value of the state");
-_Static_assert(INVOICE_TAXES_COUNT_MAX >= INVOICE_LINES_COUNT_MAX, "each line may have its own rate");
+static_assert (INVOICE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an invoice is a value of the state");
+static_assert (INVOICE_TAXES_COUNT_MAX >= INVOICE_LINES_COUNT_MAX, "each line may have its own rate");
 
 struct key invoice_key (enum table table, const struct invoice_ref *ref)
 {

@@ -11,7 +11,7 @@
 
 #define BILLS_MAX PAY_BILL_REPLY_BILLS_COUNT_MAX
 
-_Static_assert(TXN_BILLED_MAX == PAY_BILL_REPLY_PARTS_COUNT_MAX && TXN_BILLS_REPLY_BILLS_COUNT_MAX == BILLS_MAX,
+static_assert (TXN_BILLED_MAX == PAY_BILL_REPLY_PARTS_COUNT_MAX && TXN_BILLS_REPLY_BILLS_COUNT_MAX == BILLS_MAX,
     "the replies hold them");
 
 /* Each provider's amounts fit a bill; those of several together may not. */

@@ -10,8 +10,8 @@
 #define EARLIER_PAYMENT BYTES_LITERAL ("Earlier payment")
 #define IMPORTED_NAMES_MAX 300 /* lines in the book; beyond them, older receipts are kept by rate alone */
 
-_Static_assert(RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance is a value of the state");
-_Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
+static_assert (RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance is a value of the state");
+static_assert (INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
     "a book holds what is sold and a refund receipt beside its balance");
 
 struct receipt_book_line *receipt_book_find (

@@ -7,8 +7,8 @@
 
 #define PAGE_ROWS_MAX (REPORT_STEPS_BEGIN + REPORT_CELLS_MAX)
 
-_Static_assert(PAGE_ROWS_MAX <= REPORT_OCCUPANCY_REPLY_DAYS_COUNT_MAX, "a reply holds the rows of a page");
-_Static_assert(REPORT_CELLS_MAX <= REPORT_OCCUPANCY_REPLY_TOTALS_COUNT_MAX, "and all totals");
+static_assert (PAGE_ROWS_MAX <= REPORT_OCCUPANCY_REPLY_DAYS_COUNT_MAX, "a reply holds the rows of a page");
+static_assert (REPORT_CELLS_MAX <= REPORT_OCCUPANCY_REPLY_TOTALS_COUNT_MAX, "and all totals");
 
 static bool check_query (struct service_call *call, const struct report_query *query, struct provider *provider)
 {

@@ -13,9 +13,9 @@
 #define OPENING_STEPS 10 /* composing an entry costs as much as reading this many */
 #define INDEX_KEY_BYTES (1 + 2 * ID_SIZE + 8)
 
-_Static_assert(
+static_assert (
     TABLE_RESERVATION_DAYS < TABLE_FOLIO_DAY, "one position serves both indexes, which are read in this order");
-_Static_assert((int) POSTING_KIND_GOODWILL == (int) FOLIO_LINE_KIND_GOODWILL, "the kinds of a sale are the same");
+static_assert ((int) POSTING_KIND_GOODWILL == (int) FOLIO_LINE_KIND_GOODWILL, "the kinds of a sale are the same");
 
 struct listing {
     struct service_call *call;

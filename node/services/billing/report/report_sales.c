@@ -7,7 +7,7 @@
 
 #define BATCH_ROWS 64
 
-_Static_assert(TABLE_ORDER_NUMBER < TABLE_ORDER_TIME, "one position serves both indexes, which are read in this order");
+static_assert (TABLE_ORDER_NUMBER < TABLE_ORDER_TIME, "one position serves both indexes, which are read in this order");
 
 enum { ORDERS, QUANTITY, AMOUNT, TAX, DELIVERY, DELIVERY_TAX, TIPS };
 

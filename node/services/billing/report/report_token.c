@@ -15,7 +15,7 @@
 #define CELL_BYTES (CELL_KEY_BYTES + REPORT_SUMS * SUM_BYTES)
 #define SUM_MAX ((INT64_C (1) << 53) - 1) /* JavaScript reads larger numbers inexactly */
 
-_Static_assert(HEAD_BYTES + KEY_BYTES_MAX + 2 * REPORT_CELLS_MAX * CELL_BYTES <= REPORT_TOKEN_LEN_MAX, "a token fits");
+static_assert (HEAD_BYTES + KEY_BYTES_MAX + 2 * REPORT_CELLS_MAX * CELL_BYTES <= REPORT_TOKEN_LEN_MAX, "a token fits");
 
 /* The byte order of packed keys is the order of the rows. */
 static void pack_key (const struct report_cell *cell, uint8_t out[CELL_KEY_BYTES])

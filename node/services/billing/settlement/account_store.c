@@ -4,8 +4,8 @@
 #include "node/services/base/ids.h"
 
 #define PRINTS_BYTES (9 * ACCOUNT_INVOICES_MAX * INVOICE_COVERED_PRINTS_COUNT_MAX)
-_Static_assert(FOLIO_ACCOUNT_ENCODED_MAX - PRINTS_BYTES <= STATE_VALUE_BYTES_MAX, "an account is a value of the state");
-_Static_assert(
+static_assert (FOLIO_ACCOUNT_ENCODED_MAX - PRINTS_BYTES <= STATE_VALUE_BYTES_MAX, "an account is a value of the state");
+static_assert (
     FOLIO_ACCOUNT_PAYMENTS_COUNT_MAX == PAYMENTS_MAX && ACCOUNT_FUNDS_MAX == PAYMENTS_MAX + 1, "a fund for each");
 
 static bool has_rows (const struct settlement *settlement)

@@ -1,7 +1,7 @@
 /* A booking's open invoices as cluster version 4 keeps them: which postings they list, and what is paid of each. */
 #include "node/services/billing/settlement/convert.h"
 
-_Static_assert(INVOICE_COVERAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a coverage is a value of the state");
+static_assert (INVOICE_COVERAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a coverage is a value of the state");
 
 struct invoice_coverage convert_coverage (
     struct service_call *call, const struct id *about, const struct id *provider, bool others)

@@ -4,7 +4,7 @@
 #include "node/services/billing/journal.h"
 #include "node/services/inventory/stock/price.h"
 
-_Static_assert(2 * POSTED_GOODWILL_SHARES_COUNT_MAX <= FOLIO_ENTRY_LINES_COUNT_MAX, "an entry can replace every share");
+static_assert (2 * POSTED_GOODWILL_SHARES_COUNT_MAX <= FOLIO_ENTRY_LINES_COUNT_MAX, "an entry can replace every share");
 
 /* NULL if it has no share at the rate of `like`. */
 static struct goodwill_share *find (const struct posted_goodwill *all, const struct goodwill_share *like)

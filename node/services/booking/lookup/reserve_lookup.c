@@ -3,7 +3,7 @@
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert((UINT64_C (1) << (2 * (RESERVE_LOOKUP_CLASSES - 1))) > DAY_NUMBER_MAX, "every stay has a class");
+static_assert ((UINT64_C (1) << (2 * (RESERVE_LOOKUP_CLASSES - 1))) > DAY_NUMBER_MAX, "every stay has a class");
 
 /* What a reservation has at one provider. */
 struct share {

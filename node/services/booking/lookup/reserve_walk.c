@@ -8,8 +8,8 @@
 
 #define BATCH_ROWS 64
 
-_Static_assert(KEY_BYTES_MAX <= SERVICE_PAGE_CURSOR_MAX, "a key is a cursor");
-_Static_assert(SERVICE_PAGE_CURSOR_MAX <= KEY_BYTES_MAX, "and a cursor is a key");
+static_assert (KEY_BYTES_MAX <= SERVICE_PAGE_CURSOR_MAX, "a key is a cursor");
+static_assert (SERVICE_PAGE_CURSOR_MAX <= KEY_BYTES_MAX, "and a cursor is a key");
 
 struct entry {
     struct key key;

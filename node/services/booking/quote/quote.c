@@ -10,8 +10,8 @@
 #include "node/services/inventory/stock/price.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVE_QUOTE_REPLY_LINES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "a quote has every line");
-_Static_assert(RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "each line may have its own rate");
+static_assert (RESERVE_QUOTE_REPLY_LINES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "a quote has every line");
+static_assert (RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX == RESERVE_PRICE_LINES_MAX, "each line may have its own rate");
 
 /* ---- running the real call */
 

@@ -8,8 +8,8 @@
 #include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(
-    HOLD_EXPIRE_ROWS_MAX *ID_SIZE <= SERVICES_ARENA_BYTES_MIN / 2, "the rows of one entry leave room to expire them");
+static_assert (
+    HOLD_EXPIRE_ROWS_MAX * ID_SIZE <= SERVICES_ARENA_BYTES_MIN / 2, "the rows of one entry leave room to expire them");
 
 struct due {
     struct id *ids;

@@ -15,7 +15,7 @@
 #include "node/services/inventory/units/load.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
+static_assert (2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
 
 static void refuse_item (
     struct service_call *call, enum status status, const char *reason, const char *message, const struct sale *sale)

@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_FREED_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may end early");
+static_assert (RESERVATION_FREED_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may end early");
 
 /* Copies the list, because other copies of the reservation share it. */
 static void append (

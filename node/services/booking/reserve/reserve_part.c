@@ -11,7 +11,7 @@
 #include "node/services/booking/stay/fee.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_ITEMS_COUNT_MAX < 32, "a bit for each item");
+static_assert (RESERVATION_ITEMS_COUNT_MAX < 32, "a bit for each item");
 
 /* ---- parts */
 

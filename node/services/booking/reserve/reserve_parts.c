@@ -15,7 +15,7 @@
 
 #define PARTS_MAX RESERVATION_PARTS_COUNT_MAX
 
-_Static_assert(TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
+static_assert (TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
 
 uint32_t reserve_parts_shard_of (const struct service_call *call, const struct id *id)
 {

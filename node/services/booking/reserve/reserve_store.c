@@ -19,7 +19,7 @@
 #include "node/services/inventory/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
+static_assert (RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. A part with
  * more_items has no lines, which take more room, and the whole's are only in replies. */
 #define IMPOSSIBLE_ITEMS                                                                                               \
@@ -44,7 +44,7 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
         RESERVATION_TERMS_COUNT_MAX * RESERVE_TERMS_ENCODED_MAX +                                                      \
         RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
-_Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX -
+static_assert (RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX -
                        IMPOSSIBLE_RATES * RESERVE_RATE_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES - IMPOSSIBLE_FEE_BYTES -
                        NEVER_STORED_BYTES <=
                    STATE_VALUE_BYTES_MAX,

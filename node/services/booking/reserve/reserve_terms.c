@@ -4,7 +4,7 @@
 
 #define ALL_STEPS_MAX (STAY_STEPS_MAX * (1 + RESERVATION_PARTS_COUNT_MAX))
 
-_Static_assert(RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX > STAY_STEPS_MAX + RESERVATION_PARTS_COUNT_MAX,
+static_assert (RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX > STAY_STEPS_MAX + RESERVATION_PARTS_COUNT_MAX,
     "each step ends a period; all shards together have no more items than one may have, and each has a step for the "
     "past");
 

@@ -19,7 +19,7 @@
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
+static_assert (RESERVATION_ITEMS_COUNT_MAX <= 100 && ORDER_LINES_COUNT_MAX <= 100, "two digits name an item");
 
 enum rule {
     RULE_NONE,

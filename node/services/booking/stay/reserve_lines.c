@@ -3,7 +3,7 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(RESERVATION_RATES_COUNT_MAX <= RESERVE_PRICE_LINES_MAX, "a line for each rate");
+static_assert (RESERVATION_RATES_COUNT_MAX <= RESERVE_PRICE_LINES_MAX, "a line for each rate");
 
 size_t reserve_price_rates_count (const struct reservation *priced)
 {

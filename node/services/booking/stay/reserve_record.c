@@ -20,11 +20,11 @@ static const uint8_t state_of[] = {
 };
 
 /* A state is the stage of the same number. */
-_Static_assert((int) RESERVE_STAGE_HELD == (int) RESERVE_STATE_HELD, "held");
-_Static_assert((int) RESERVE_STAGE_CONFIRMED == (int) RESERVE_STATE_CONFIRMED, "confirmed");
-_Static_assert((int) RESERVE_STAGE_RELEASED == (int) RESERVE_STATE_RELEASED, "released");
-_Static_assert((int) RESERVE_STAGE_EXPIRED == (int) RESERVE_STATE_EXPIRED, "expired");
-_Static_assert((int) RESERVE_STAGE_CANCELLED == (int) RESERVE_STATE_CANCELLED, "cancelled");
+static_assert ((int) RESERVE_STAGE_HELD == (int) RESERVE_STATE_HELD, "held");
+static_assert ((int) RESERVE_STAGE_CONFIRMED == (int) RESERVE_STATE_CONFIRMED, "confirmed");
+static_assert ((int) RESERVE_STAGE_RELEASED == (int) RESERVE_STATE_RELEASED, "released");
+static_assert ((int) RESERVE_STAGE_EXPIRED == (int) RESERVE_STATE_EXPIRED, "expired");
+static_assert ((int) RESERVE_STAGE_CANCELLED == (int) RESERVE_STATE_CANCELLED, "cancelled");
 
 enum reserve_state reserve_state_of (uint64_t stage)
 {

@@ -8,7 +8,7 @@
 
 #define LINE_WORK 3
 
-_Static_assert(STAYS_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may be a stay");
+static_assert (STAYS_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may be a stay");
 
 /* The earliest stay also has the items before it: a party that is seated early keeps its stay. */
 struct sold_stay *stay_of_item (const struct reservation *reservation, size_t i)

@@ -8,7 +8,7 @@
 #define STEPS_MAX SALE_TERMS_CANCELLATION_COUNT_MAX
 #define HOURS_A_DAY 24
 
-_Static_assert(SOLD_STAY_LEVELS_COUNT_MAX == STEPS_MAX * RESERVATION_ITEMS_COUNT_MAX + 1, "see put_levels");
+static_assert (SOLD_STAY_LEVELS_COUNT_MAX == STEPS_MAX * RESERVATION_ITEMS_COUNT_MAX + 1, "see put_levels");
 
 /* ---- amounts */
 

@@ -5,7 +5,7 @@
 #include "node/services/booking/stay/stay_upgrade.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(STAY_STEPS_MAX == (SALE_TERMS_CANCELLATION_COUNT_MAX + 1) * STAYS_MAX + 1, "all levels, and the end");
+static_assert (STAY_STEPS_MAX == (SALE_TERMS_CANCELLATION_COUNT_MAX + 1) * STAYS_MAX + 1, "all levels, and the end");
 
 /* ---- cancelling */
 

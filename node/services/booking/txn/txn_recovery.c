@@ -15,7 +15,7 @@ struct progress {
     struct id last; /* reservation that the walk has passed */
 };
 
-_Static_assert(sizeof (struct progress) == 2 + ID_SIZE, "it is stored as it is");
+static_assert (sizeof (struct progress) == 2 + ID_SIZE, "it is stored as it is");
 
 static struct progress load (struct state *state)
 {

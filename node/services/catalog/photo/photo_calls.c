@@ -10,8 +10,8 @@
 
 #define PHOTO_SHARD_COUNT_MAX 100000 /* so that tiny files cannot fill a shard with records */
 
-_Static_assert(PICTURE_BYTES_MAX == PHOTO_SIZE_MAX, "a record can describe every accepted file");
-_Static_assert((int) PICTURE_JPEG == PHOTO_FORMAT_JPEG && (int) PICTURE_PNG == PHOTO_FORMAT_PNG &&
+static_assert (PICTURE_BYTES_MAX == PHOTO_SIZE_MAX, "a record can describe every accepted file");
+static_assert ((int) PICTURE_JPEG == PHOTO_FORMAT_JPEG && (int) PICTURE_PNG == PHOTO_FORMAT_PNG &&
                    (int) PICTURE_WEBP == PHOTO_FORMAT_WEBP,
     "formats are numbered alike");
 

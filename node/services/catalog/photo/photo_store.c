@@ -7,7 +7,7 @@
 #define USAGE_BYTES 16
 #define DUE_KEY_BYTES (1 + 8 + ID_SIZE)
 
-_Static_assert(TABLE_PHOTO_CHUNK == STATE_BULK_TAG, "chunks are bulk rows");
+static_assert (TABLE_PHOTO_CHUNK == STATE_BULK_TAG, "chunks are bulk rows");
 
 bool photo_load (struct service_call *call, const struct id *id, struct photo_record *record)
 {

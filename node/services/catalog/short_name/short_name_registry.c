@@ -6,7 +6,7 @@
 /* Whose names a row of TABLE_SHORT_NAME_OF lists. These values are stored. */
 enum holder { HOLDER_PROVIDER = 1, HOLDER_CREATOR = 2 };
 
-_Static_assert(INDEX_PREFIX_BYTES + SHORT_NAME_TEXT_LEN_MAX <= KEY_BYTES_MAX, "a name fits into its index key");
+static_assert (INDEX_PREFIX_BYTES + SHORT_NAME_TEXT_LEN_MAX <= KEY_BYTES_MAX, "a name fits into its index key");
 
 static struct key name_key (struct bytes name)
 {

@@ -5,7 +5,7 @@
 #include "node/services/services.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(PLACEMENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "the record is a value of the state");
+static_assert (PLACEMENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "the record is a value of the state");
 
 static bool is_admin (struct service_call *call)
 {

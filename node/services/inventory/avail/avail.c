@@ -17,8 +17,8 @@
 #define LIST_FREE_DEFAULT 100
 #define COMMON_TRIES_MAX 1000
 
-_Static_assert(LIST_FREE_DEFAULT <= AVAIL_LIST_FREE_REPLY_BUCKETS_COUNT_MAX, "the default is a list that may be given");
-_Static_assert(2 * AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each offer may draw on a quota");
+static_assert (LIST_FREE_DEFAULT <= AVAIL_LIST_FREE_REPLY_BUCKETS_COUNT_MAX, "the default is a list that may be given");
+static_assert (2 * AVAIL_FIND_COMMON_REQUEST_OFFERS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each offer may draw on a quota");
 
 /* The head of an offer of this shard; false after refusing. */
 static bool open_offer (struct service_call *call, const struct id *offer, const char *field, struct offer_head *head)

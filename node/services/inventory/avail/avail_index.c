@@ -12,7 +12,7 @@
 #define HEADS_PER_BUDGET 8 /* listing so many offers is as much work as pricing one */
 #define CACHE_LINE_BYTES 64
 
-_Static_assert(COUNTER_RUN_BUCKETS_MAX / AVAIL_INDEX_NIGHTS + 2 <= AVAIL_INDEX_PAGES, "the longest stay has its pages");
+static_assert (COUNTER_RUN_BUCKETS_MAX / AVAIL_INDEX_NIGHTS + 2 <= AVAIL_INDEX_PAGES, "the longest stay has its pages");
 
 struct avail_index *avail_index_new (size_t bytes_max)
 {

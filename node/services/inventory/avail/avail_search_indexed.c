@@ -14,7 +14,7 @@
 #define SHORTLIST_SPARE 4 /* beyond the ranking's size, for offers that a rule refuses */
 #define SHORTLIST_GROWTH 4
 
-_Static_assert(MINOR_UNITS_MAX < TOTAL_MAX, "a rank has room for every total");
+static_assert (MINOR_UNITS_MAX < TOTAL_MAX, "a rank has room for every total");
 
 struct candidate {
     uint64_t rank;

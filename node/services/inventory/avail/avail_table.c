@@ -18,7 +18,7 @@
 #define NEAREST_MAX AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX
 
 /* Slots of 5 to 30 minutes that divide an hour start at 28 different minutes of it, whatever their phases. */
-_Static_assert(WINDOW_MINUTES_MAX / 60 * 28 <= AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX, "every start fits in a reply");
+static_assert (WINDOW_MINUTES_MAX / 60 * 28 <= AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX, "every start fits in a reply");
 
 /* The smallest table so far for one time. */
 struct choice {

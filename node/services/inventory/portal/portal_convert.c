@@ -7,7 +7,7 @@
 
 #define STEP_WORK_MAX (5 * METER_MS)
 
-_Static_assert(
+static_assert (
     TABLE_COMBINATIONS < TABLE_RESERVATION_REMOVED && TABLE_RESERVATION_REMOVED < TABLE_CALENDAR, "see next_row");
 
 /* Moves *at to the next row that needs a visit. The tables are in the order of their tags. */

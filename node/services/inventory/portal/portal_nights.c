@@ -8,7 +8,7 @@
 #define CLOSED_DAYS 1096 /* so far ahead, nights that are simply not on sale are exported too */
 #define PAGES_MAX 1024
 
-_Static_assert(DAYS_PER_PAGE == PAGE, "counters and restrictions have pages of the same days");
+static_assert (DAYS_PER_PAGE == PAGE, "counters and restrictions have pages of the same days");
 
 struct night {
     enum night_state state;

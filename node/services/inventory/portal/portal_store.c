@@ -7,7 +7,7 @@
 #include "node/services/inventory/units/resource.h"
 #include "schemas/zone/zone.h"
 
-_Static_assert(CALENDAR_IMPORT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an import is a value of the state");
+static_assert (CALENDAR_IMPORT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an import is a value of the state");
 
 bool portal_load (struct service_call *call, const struct id *id, struct calendar *calendar)
 {

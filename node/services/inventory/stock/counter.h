@@ -20,7 +20,6 @@
 #ifndef MAITRED_NODE_SERVICES_STOCK_COUNTER_H
 #define MAITRED_NODE_SERVICES_STOCK_COUNTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/services/base/service_call.h"

@@ -2,9 +2,9 @@
 
 #include "schemas/runtime/assert.h"
 
-_Static_assert(COUNTER_PAGE_BYTES_MAX <= STATE_VALUE_BYTES_MAX, "a page is a value of the state");
-_Static_assert(COUNTER_PAGE_HEAD_BYTES + COUNTER_PAGE_BUCKETS * 16 == COUNTER_PAGE_BYTES_MAX, "the fullest page");
-_Static_assert(
+static_assert (COUNTER_PAGE_BYTES_MAX <= STATE_VALUE_BYTES_MAX, "a page is a value of the state");
+static_assert (COUNTER_PAGE_HEAD_BYTES + COUNTER_PAGE_BUCKETS * 16 == COUNTER_PAGE_BYTES_MAX, "the fullest page");
+static_assert (
     COUNTER_PAGE_BUCKETS == 8 * sizeof ((struct counter_page *) NULL)->mask, "a bit of the mask for each bucket");
 
 bool counter_page_parse (struct bytes stored, struct counter_page *page)

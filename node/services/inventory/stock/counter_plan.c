@@ -9,9 +9,9 @@
 #define ADDITIONS_MAX 128
 #define UNITS_MAX 1000000
 
-_Static_assert(ORDER_LINES_COUNT_MAX <= ADDITIONS_MAX, "the longest order is one plan");
-_Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= ADDITIONS_MAX, "a move gives back and takes");
-_Static_assert(ADDITIONS_MAX *(int64_t) UNITS_MAX <= INT32_MAX, "all movements of a bucket add up in 32 bits");
+static_assert (ORDER_LINES_COUNT_MAX <= ADDITIONS_MAX, "the longest order is one plan");
+static_assert (2 * RESERVATION_ITEMS_COUNT_MAX <= ADDITIONS_MAX, "a move gives back and takes");
+static_assert (ADDITIONS_MAX * (int64_t) UNITS_MAX <= INT32_MAX, "all movements of a bucket add up in 32 bits");
 
 struct counter_plan *counter_plan_new (struct service_call *call, const struct id *customer)
 {

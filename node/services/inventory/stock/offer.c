@@ -15,14 +15,14 @@
 #define AT_U64 64
 #define AT_MORE 96
 
-_Static_assert(OFFER_HOLD_TTL_MS_DEFAULT <= OFFER_HOLD_TTL_MS_MAX, "the usual hold is one that may be asked for");
-_Static_assert(AT_U64 == AT_U32 + 6 * 4, "six fields of 32 bits");
-_Static_assert(AT_U32 == AT_CURRENCY + CURRENCY_TEXT_LEN_MAX, "the currency is three letters");
-_Static_assert(AT_CURRENCY == AT_SMALL + 4, "four small fields");
-_Static_assert(AT_SMALL == AT_QUOTA + ID_SIZE, "the small fields follow the quota");
-_Static_assert(AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provider");
-_Static_assert(AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
-_Static_assert(AT_MORE + 22 <= OFFER_HEAD_BYTES, "the packed head fits");
+static_assert (OFFER_HOLD_TTL_MS_DEFAULT <= OFFER_HOLD_TTL_MS_MAX, "the usual hold is one that may be asked for");
+static_assert (AT_U64 == AT_U32 + 6 * 4, "six fields of 32 bits");
+static_assert (AT_U32 == AT_CURRENCY + CURRENCY_TEXT_LEN_MAX, "the currency is three letters");
+static_assert (AT_CURRENCY == AT_SMALL + 4, "four small fields");
+static_assert (AT_SMALL == AT_QUOTA + ID_SIZE, "the small fields follow the quota");
+static_assert (AT_QUOTA == AT_PROVIDER + ID_SIZE, "the quota follows the provider");
+static_assert (AT_MORE == AT_U64 + 4 * 8, "four fields of 64 bits");
+static_assert (AT_MORE + 22 <= OFFER_HEAD_BYTES, "the packed head fits");
 
 static uint16_t terms_features (const struct offer *offer)
 {

@@ -9,7 +9,6 @@
 #ifndef MAITRED_NODE_SERVICES_STOCK_OFFER_H
 #define MAITRED_NODE_SERVICES_STOCK_OFFER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/services/base/service_call.h"

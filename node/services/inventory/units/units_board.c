@@ -124,7 +124,7 @@ static struct units_page **cache_slot (const struct units_board *board, uint64_t
 static void page_keep_for_claims (
     const struct units_board *board, struct units_page *page, const struct load_survey *survey)
 {
-    _Static_assert(PAGE_BUCKETS == COUNTER_PAGE_BUCKETS, "boards and counters have pages of the same nights");
+    static_assert (PAGE_BUCKETS == COUNTER_PAGE_BUCKETS, "boards and counters have pages of the same nights");
     uint32_t counts[PAGE_BUCKETS] = {0};
     if (board->head.bucket_kind == BUCKET_KIND_NIGHT)
         resource_unnamed_blocks (board->change->call, &board->head.offer, page->number, counts);

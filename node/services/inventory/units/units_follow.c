@@ -8,7 +8,7 @@
 
 #define UNMATCHED SIZE_MAX
 
-_Static_assert(2 * UNITS_STAYS_MAX <= UNIT_BOOKING_STAYS_COUNT_MAX, "a prepared move keeps the old and the new stays");
+static_assert (2 * UNITS_STAYS_MAX <= UNIT_BOOKING_STAYS_COUNT_MAX, "a prepared move keeps the old and the new stays");
 
 /* ---- the stays that items need */
 

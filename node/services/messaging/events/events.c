@@ -6,8 +6,8 @@
 
 #define DROP_EVERY_MS 60000 /* events that have come of age leave together, about once a minute */
 
-_Static_assert(FEED_EVENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an event is a value of the state");
-_Static_assert(FEED_EVENT_PROVIDERS_COUNT_MAX == 2 * RESERVATION_ITEMS_COUNT_MAX, "providers before and after a move");
+static_assert (FEED_EVENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an event is a value of the state");
+static_assert (FEED_EVENT_PROVIDERS_COUNT_MAX == 2 * RESERVATION_ITEMS_COUNT_MAX, "providers before and after a move");
 
 bool events_load (struct service_call *call, uint64_t seq, struct feed_event *event)
 {

@@ -9,7 +9,7 @@
 
 #define LIMIT_DEFAULT 100
 
-_Static_assert(SERVICES_EVENT_IDS_MAX == 2 + FEED_EVENT_PROVIDERS_COUNT_MAX, "the thing, its customer, its providers");
+static_assert (SERVICES_EVENT_IDS_MAX == 2 + FEED_EVENT_PROVIDERS_COUNT_MAX, "the thing, its customer, its providers");
 
 struct reading {
     const struct events_read_request *request;

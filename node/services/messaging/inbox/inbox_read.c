@@ -12,7 +12,7 @@
 
 #define KIND_ROWS_MAX 200
 
-_Static_assert(INBOX_REPLY_ITEMS_COUNT_MAX >= INBOX_KIND_DELIVERY * KIND_ROWS_MAX, "a reply holds every kind");
+static_assert (INBOX_REPLY_ITEMS_COUNT_MAX >= INBOX_KIND_DELIVERY * KIND_ROWS_MAX, "a reply holds every kind");
 
 /* ---- one item */
 

@@ -7,8 +7,8 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
-_Static_assert(GET_CONVERSATION_REPLY_PEOPLE_COUNT_MAX >= MESSAGE_PEOPLE_MAX, "a reply holds everybody");
-_Static_assert(MESSAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a message is a value of the state");
+static_assert (GET_CONVERSATION_REPLY_PEOPLE_COUNT_MAX >= MESSAGE_PEOPLE_MAX, "a reply holds everybody");
+static_assert (MESSAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a message is a value of the state");
 
 bool message_is_pair (const struct id *conversation)
 {

@@ -12,8 +12,8 @@
 #define HAND_OVER_GRACE_MS 60000 /* an attempt that began before a hand-over is saved by then */
 #define HAND_OVER_RETRY_MS 1000
 
-_Static_assert(
-    WORK_OPEN_REPLY_TASKS_COUNT_MAX *TASK_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a page of tasks fits an answer");
+static_assert (
+    WORK_OPEN_REPLY_TASKS_COUNT_MAX * TASK_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a page of tasks fits an answer");
 
 struct work_mark work_load_mark (struct service_call *call)
 {

@@ -8,7 +8,7 @@
 #define CHANGES_MAX 12      /* entries of a history that leave room for the rest of an order's way */
 #define QUANTITY_MAX 100000 /* of one line, as in the schema */
 
-_Static_assert(CHANGES_MAX + 10 <= ORDER_HISTORY_COUNT_MAX, "no way of order_table.c is longer");
+static_assert (CHANGES_MAX + 10 <= ORDER_HISTORY_COUNT_MAX, "no way of order_table.c is longer");
 
 /* ---- what stays and what is new */
 

@@ -12,8 +12,8 @@
 #include "node/services/pricing/promotion.h"
 #include "schemas/runtime/assert.h"
 
-_Static_assert(ORDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an order is a value of the state");
-_Static_assert((ORDER_PART_PROVIDER | ORDER_PART_CUSTOMER | ORDER_PART_COURIER | ORDER_PART_OPERATOR |
+static_assert (ORDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an order is a value of the state");
+static_assert ((ORDER_PART_PROVIDER | ORDER_PART_CUSTOMER | ORDER_PART_COURIER | ORDER_PART_OPERATOR |
                    ORDER_PART_ANY_COURIER) == 31,
     "parts are distinct bits");
 

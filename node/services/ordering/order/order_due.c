@@ -6,8 +6,8 @@
 
 #define DUE_KEY_BYTES (1 + 8 + ID_SIZE)
 
-_Static_assert(
-    ORDER_EXPIRE_ROWS_MAX *ID_SIZE <= SERVICES_ARENA_BYTES_MIN / 2, "the rows of one entry leave room to expire them");
+static_assert (
+    ORDER_EXPIRE_ROWS_MAX * ID_SIZE <= SERVICES_ARENA_BYTES_MIN / 2, "the rows of one entry leave room to expire them");
 
 struct due {
     uint64_t from_ms, cut_ms;

@@ -12,9 +12,9 @@
 
 #define CHOICE_WORK 5
 
-_Static_assert(
-    ORDER_LINES_COUNT_MAX *UINT64_C (100000) <= UINT64_MAX / MINOR_UNITS_MAX, "the dearest order has a total");
-_Static_assert(ORDER_LINES_COUNT_MAX <= 100, "two digits name a line");
+static_assert (
+    ORDER_LINES_COUNT_MAX * UINT64_C (100000) <= UINT64_MAX / MINOR_UNITS_MAX, "the dearest order has a total");
+static_assert (ORDER_LINES_COUNT_MAX <= 100, "two digits name a line");
 
 /* "lines[12].offer" */
 static const char *line_field (struct service_call *call, size_t line, const char *member)
