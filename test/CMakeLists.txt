@@ -9,8 +9,9 @@ endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)
 
 if(MAITRED_SMOKE_TESTS) # the default linker takes three times as long
-  find_program(MOLD mold)
-  add_link_options($<$<BOOL:${MOLD}>:-fuse-ld=mold>)
+  include(CheckLinkerFlag)
+  check_linker_flag(C -fuse-ld=mold MOLD_WORKS)
+  add_link_options($<$<BOOL:${MOLD_WORKS}>:-fuse-ld=mold>)
 endif()
 
 # Labels select the tiers of scripts/test (client/manual/contributors/tests.md, "Test tiers"):
