@@ -69,6 +69,13 @@ export async function visit (path, { user, ...options } = {}) {
   return page;
 }
 
+/** Chromium keeps no copy of a body that the page reads as a blob, as the site does with the API's answers. Those are fetched again. */
+export async function responseBody (response) {
+  const kept = await response.body ();
+  if (kept.length > 0 || response.request ().method () !== "GET") return kept;
+  return (await response.frame ().page ().request.get (response.url ())).body ();
+}
+
 export const settled = page => page.waitForFunction (() => document.querySelector ("h1") && !document.querySelector ("[aria-busy=true]"));
 
 /** Nothing runs off a phone or a desktop screen, and axe-core finds nothing. With $SCREENSHOTS, saves both pictures. */

@@ -1,6 +1,6 @@
 // A day at the front desk: lists, bookings and money.
 import assert from "node:assert/strict";
-import { account, api, checkPage, cluster, desktop, settled, task, unique } from "./browser.mjs";
+import { account, api, checkPage, cluster, desktop, responseBody, settled, task, unique } from "./browser.mjs";
 import { act, business, button, date, exported, field, hotel, link, offer, range, row, stored, told } from "./desk_hotel.mjs";
 import { staffPage } from "./staff_bar.mjs";
 
@@ -25,7 +25,7 @@ task ("H1: today's arrivals, guests in the house and departures fit one screen, 
     }));
   }
   const [listed] = await Promise.all ([page.waitForResponse (/\/day\?/), page.goto (`/staff/${inn.id}/today`)]);
-  assert.equal ((await listed.json ()).reservations.length, 20, "only the rows in sight are downloaded");
+  assert.equal (JSON.parse (await responseBody (listed)).reservations.length, 20, "only the rows in sight are downloaded");
   for (const name of ["Arrivals (45)", "In house (56)", "Departures (26)"]) await link (page, name).waitFor ();
   assert.match (await row (page, "Guest 20").innerText (), /Guest 20\s+\d{3}\s+Double.*3 nights.*£270\.00/s);
   assert.equal (await page.getByRole ("rowheader").count (), 20);

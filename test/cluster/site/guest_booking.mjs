@@ -1,7 +1,7 @@
 // Guests find something and book it.
 import assert from "node:assert/strict";
 import { gzipSync } from "node:zlib";
-import { account, api, checkPage, cluster, password, settled, task, unique, visit } from "./browser.mjs";
+import { account, api, checkPage, cluster, password, responseBody, settled, task, unique, visit } from "./browser.mjs";
 import { addPhoto, book, business, card, checkOut, datesOf, fillContact, follow, inDays, offer, press, see, seeHeading,
   select, stay, storedBooking, visitByPhone, zone } from "./guest_town.mjs";
 
@@ -52,7 +52,7 @@ task ("G2: a business's page shows photos, address, telephone, hours and offers 
   for (const path of ["/", hotel.path]) {
     const page = await visitByPhone ("about:blank", { locale: "de-DE" }), sizes = [];
     page.on ("response", response => response.request ().resourceType () !== "image" &&
-      sizes.push (response.body ().then (body => gzipSync (body).length)));
+      sizes.push (responseBody (response).then (body => gzipSync (body).length)));
     await page.goto (path, { waitUntil: "networkidle" });
     await settled (page);
     const bytes = (await Promise.all (sizes)).reduce ((sum, size) => sum + size);
