@@ -73,6 +73,7 @@ load helpers
 # bats test_tags=long
 @test "scripts/bench --against: both clusters are filled before a load connects" {
   cat >"$BATS_TEST_TMPDIR/watch.cjs" <<'JS'
+process.title = "node"; // ps would show the name of the main thread
 if (process.argv.includes ("providers"))
   require ("node:fs").appendFileSync (`${__dirname}/running`,
     require ("node:child_process").execFileSync ("ps", ["-o", "comm=", "--ppid", process.ppid]));
