@@ -33,12 +33,31 @@ uint32_t health_fewest_voters (void)
     return (uint32_t) fewest;
 }
 
+/* If every member has got a new key since its removal, a node can authenticate nobody who could tell it to stop. */
+static bool trusts_a_member (const struct fleet_node *removed)
+{
+    if (!fleet.curve || removed->engine == NULL)
+        return true;
+    FOR_EACH_NODE (member) {
+        if (placement_member_state (history_placement (), member->number) == STANDING_LEFT ||
+            member->number > removed->engine->core.config.nodes.node_count)
+            continue;
+        if (member->engine == NULL)
+            return true;
+        const struct cluster_member *known = &removed->engine->core.config.nodes.nodes[member->number - 1];
+        const char *key = member->engine->core.config.keys.public_text;
+        if (strcmp (known->public_text, key) == 0 || strcmp (known->next_text, key) == 0)
+            return true;
+    }
+    return false;
+}
+
 static const char *node_obstacle (const struct fleet_node *node)
 {
     if (node->retired)
         return NULL;
     if (placement_member_state (history_placement (), node->number) == STANDING_LEFT)
-        return node->held_down || node->is_lost ? NULL : "was removed, and has not stopped";
+        return node->held_down || node->is_lost || !trusts_a_member (node) ? NULL : "was removed, and has not stopped";
     if (!node_is_awake (node) || node->stopping)
         return "is down";
     const struct core *core = &node->engine->core;
