@@ -105,6 +105,7 @@ struct writer {
     struct worker worker;
     struct store_turn *work; /* NULL: idle. Under lock */
     bool done;               /* under lock: work was committed */
+    bool is_awaited;         /* the reactor waits for this batch, so it needs no notification */
     enum status status;
     struct store_error error;
 };

@@ -1,12 +1,14 @@
-/* The writer commits one batch at a time, synced: on a quick disk the reactor itself, since the two changes of thread cost more
- * than it gains from not waiting; else a thread, while the reactor collects the next batch. */
+/* A thread commits one batch at a time, synced, while the reactor collects the next. The reactor never syncs a batch
+ * itself: a disk that suddenly became slow would silence the node, and the others would elect new leaders. */
 #include <sched.h>
+#include <time.h>
 
 #include "node/core/core.h"
 
 /* A disk is judged by its quickest syncs: on a busy machine most of a sync's time is the wait for a processor behind it. */
 #define QUICK_LEAST_US 1000
 #define QUICK_MEAN_US 5000
+#define QUICK_WAIT_NS 5000000
 #define COMPANY_TURNS 3
 
 static void *write_batches (void *argument)
@@ -24,8 +26,11 @@ static void *write_batches (void *argument)
         pthread_mutex_lock (&writer->worker.lock);
         writer->status = status;
         writer->done = true;
+        if (!writer->is_awaited)
+            worker_notify (&writer->worker);
+        pthread_mutex_unlock (&writer->worker.lock); /* or the reactor would wake only to wait for the lock */
         pthread_cond_broadcast (&writer->worker.wake);
-        worker_notify (&writer->worker);
+        pthread_mutex_lock (&writer->worker.lock);
     }
     pthread_mutex_unlock (&writer->worker.lock);
     return NULL;
@@ -152,6 +157,25 @@ static bool stays_open (struct core *core)
     return stays;
 }
 
+/* Waiting for a quick disk costs less than further loop iterations with smaller batches. False: the commit goes on. */
+static bool await_commit (struct writer *writer)
+{
+    struct timespec until;
+    clock_gettime (CLOCK_MONOTONIC, &until);
+    until.tv_nsec += QUICK_WAIT_NS;
+    until.tv_sec += until.tv_nsec / 1000000000;
+    until.tv_nsec %= 1000000000;
+    pthread_mutex_lock (&writer->worker.lock);
+    while (!writer->done && pthread_cond_timedwait (&writer->worker.wake, &writer->worker.lock, &until) == 0)
+        continue;
+    const bool done = writer->done;
+    if (done)
+        writer->work = NULL;
+    writer->done = writer->is_awaited = false;
+    pthread_mutex_unlock (&writer->worker.lock);
+    return done;
+}
+
 bool log_writer_submit (struct core *core)
 {
     struct writer *writer = &core->writer;
@@ -167,15 +191,15 @@ bool log_writer_submit (struct core *core)
     }
     seal (core);
     failpoint_pass (FAILPOINT_TURN_SUBMIT_BEFORE);
-    if (core->sync_least_us < QUICK_LEAST_US && core->sync_us < QUICK_MEAN_US) {
-        enum status status = store_turn_commit (core->at_writer, &writer->error);
-        note_committed (core, status, &writer->error);
-        return true;
-    }
+    const bool is_quick = core->sync_least_us < QUICK_LEAST_US && core->sync_us < QUICK_MEAN_US;
     pthread_mutex_lock (&writer->worker.lock);
     maitre_assert (writer->work == NULL && !writer->done);
     writer->work = core->at_writer;
-    pthread_cond_broadcast (&writer->worker.wake);
+    writer->is_awaited = is_quick;
     pthread_mutex_unlock (&writer->worker.lock);
-    return false;
+    pthread_cond_broadcast (&writer->worker.wake);
+    if (!is_quick || !await_commit (writer))
+        return false;
+    note_committed (core, writer->status, &writer->error);
+    return true;
 }

@@ -5,8 +5,10 @@
 #include "node/engine/engine_internal.h"
 #include "node/upkeep/health_watch.h"
 #include "schemas/generated/methods.h"
+#include "test/sim/seed/mechanisms.h"
 #include "test/sim/workload/client.h"
 #include "test/sim/workload/operator.h"
+#include "test/sim/workload/probe.h"
 
 #define PATIENCE_US (60 * SIM_SECOND)
 
@@ -70,6 +72,20 @@ static void slow_purge (void)
     await (has_purged_unsuspected, node, "the end of the purge");
     for (int i = 0; i < 1000; i++, os_run_for (10 * SIM_MS))
         has_purged_unsuspected (node);
+}
+
+/* ---- quick disks all become slower than the election timeout, as on shared storage */
+
+static void slow_all_disks (struct sim_client *client)
+{
+    mechanisms_slow_all_disks (client, 1, 1200 * SIM_MS);
+}
+
+static void slow_together (void)
+{
+    found (3, 3);
+    operator_run (probe_found);
+    operator_run (slow_all_disks);
 }
 
 /* ---- a node's last suspect replica leaves it */
@@ -462,7 +478,8 @@ int main (int argc, char **argv)
     } cases[] = {{"slow_purge", slow_purge}, {"suspect_leaves", suspect_leaves}, {"corrupt_behind", corrupt_behind},
         {"replaced_state", replaced_state}, {"system_outcome", system_outcome}, {"majority_lost", majority_lost},
         {"slow_name", slow_name}, {"removed_named", removed_named}, {"removed_moved", removed_moved},
-        {"corrupt_leader", corrupt_leader}, {"refill_interrupted", refill_interrupted}};
+        {"corrupt_leader", corrupt_leader}, {"refill_interrupted", refill_interrupted},
+        {"slow_together", slow_together}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;

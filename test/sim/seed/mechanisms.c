@@ -158,12 +158,41 @@ static void require_obstacle_to_outweigh_delay (struct sim_client *client, uint3
         fleet_disk (node)->sync_delay_us = 0;
 }
 
-/* A slow disk is synced by a thread, so the node goes on sending heartbeats while that hangs. */
+/* A node without a replica of the booked shard may write nothing, and so passes for quick in the other shards. */
+static uint64_t sum_of_terms (uint32_t booked)
+{
+    const bool all_write = history_of (booked)->members.count == fleet.nodes_count;
+    uint64_t sum = 0;
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if ((all_write || shard == booked) && history_leader (shard) != NULL)
+            sum += history_leader (shard)->status.term;
+    return sum;
+}
+
+void mechanisms_slow_all_disks (struct sim_client *client, uint32_t shard, uint64_t sync_us)
+{
+    const uint64_t terms = sum_of_terms (shard);
+    const uint32_t deadline_ms = client->deadline_ms;
+    FOR_EACH_NODE (node)
+        fleet_disk (node)->sync_delay_us = sync_us - sim_below (sync_us / 10);
+    client->deadline_ms = (uint32_t) (6 * sync_us / SIM_MS);
+    for (int i = 0; i < BOOKINGS; i++) {
+        probe_require (client, PROBE_BOOKING, shard, fleet_any_node ()->number);
+        if (sum_of_terms (shard) != terms)
+            sim_fail ("a shard loses its leader when all disks become slow together");
+    }
+    client->deadline_ms = deadline_ms;
+    FOR_EACH_NODE (node)
+        fleet_disk (node)->sync_delay_us = 0;
+}
+
+/* A thread does the syncs, so the node goes on sending heartbeats while its disk hangs. */
 static void require_hung_disk_to_be_left (struct sim_client *client, uint32_t shard)
 {
     struct fleet_node *hung = history_leader (shard)->node;
+    const uint64_t usual_us = sim_chance (2) ? 2 * SLOWER_US : 0;
     FOR_EACH_NODE (node)
-        fleet_disk (node)->sync_delay_us = 2 * SLOWER_US;
+        fleet_disk (node)->sync_delay_us = usual_us;
     for (int i = 0; i < 2 * BOOKINGS; i++)
         probe_require (client, PROBE_BOOKING, shard, hung->number);
     uint64_t until_us = simulation.now_us + fleet_stretch (2 * SIM_SECOND);
@@ -209,7 +238,9 @@ static void check (struct sim_client *client)
     if (has_three && fleet.always_busy)
         require_slower_follower_to_stand_by (client, leader);
     require_quick_succession (client, shard);
-    if (sim_chance (3))
+    if (sim_chance (4))
+        mechanisms_slow_all_disks (client, shard, fleet_stretch (sim_between (600, 1500) * SIM_MS));
+    else if (sim_chance (3))
         require_obstacle_to_outweigh_delay (client, shard);
     else if (sim_chance (2))
         require_hung_disk_to_be_left (client, shard);
