@@ -61,5 +61,8 @@ terminate() {
   done
 }
 
+# json_value PATH: that member of the JSON on standard input.
+json_value() { "$bin/tools/json" "$1"; }
+
 # run_cluster COMMAND...: scripts/cluster, on a cluster without a gateway in the run's folder.
 run_cluster() { MAITRED_GATEWAY=no "$MAITRED_ROOT/scripts/cluster" "$@" --dir "$dir/cluster" --bin "$bin"; }

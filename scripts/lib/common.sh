@@ -23,6 +23,7 @@ TEST_PACKAGES+=(python3-requests python3-pytest python3-dateutil)
 
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
+now_ms() { printf '%s\n' $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
