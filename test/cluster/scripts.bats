@@ -127,6 +127,24 @@ JS
   same "" "$(ls "$BATS_TEST_TMPDIR/empty")" "made in the empty folder"
 }
 
+@test "a build with Debian's own gcc is refused, and the error says what to install" {
+  local version
+  version=$(/usr/bin/gcc -dumpversion) && [ "${version%%.*}" -lt 16 ] || skip "/usr/bin/gcc is not an older compiler"
+  run cmake -S "$ROOT" -B "$BATS_TEST_TMPDIR/build" -G Ninja -DCMAKE_C_COMPILER=/usr/bin/gcc
+  same 1 "$status" "exit code ($output)"
+  matches "*needs GCC 16 or Clang 22, or newer, but /usr/bin/gcc is GNU $version*" "$(tr -s ' \n' ' ' <<<"$output")"
+}
+
+@test "a tool that is too old or missing is refused with the version to install" {
+  local installed
+  installed=$(cmake --version | grep -m 1 -oE '[0-9.]+$')
+  run -0 need_version CMake cmake "$installed"
+  run -1 need_version CMake cmake 100.1
+  same "error: install CMake 100.1 or newer (found: $installed)" "$output"
+  run -1 need_version CMake "$BATS_TEST_TMPDIR/none" 4.4
+  same "error: install CMake 4.4 or newer (found: none)" "$output"
+}
+
 @test "a number out of its bounds is refused with the option, the bounds and the value, and the help says the bounds" {
   none=$BATS_TEST_TMPDIR/none
   while read -r script option value low high; do
