@@ -23,7 +23,12 @@ function(maitred_generator out)
   list(FILTER sources INCLUDE REGEX "[.]c$")
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/schemas)
   execute_process(COMMAND ${compiler} -std=c23 -D_GNU_SOURCE -pipe -w -I${folder}/../.. ${sources} -o ${program}
-    COMMAND_ERROR_IS_FATAL ANY)
+    RESULT_VARIABLE failed)
+  if(failed)
+    list(JOIN compiler " " command)
+    message(FATAL_ERROR "${command} cannot compile maitred's code generator, which needs a C23 compiler such as GCC 16 or "
+      "Clang 22. Set CC to one, and delete ${CMAKE_BINARY_DIR}.")
+  endif()
   set(MAITRED_GENERATOR_DIGEST ${digest} CACHE INTERNAL "of the sources of the generator that was compiled")
 endfunction()
 

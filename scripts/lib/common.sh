@@ -93,6 +93,7 @@ need_version() {
   printf '%s\n' "$3" "$found" | sort -VC || die "install $1 $3 or newer (found: ${found:-none})"
 }
 
+need_cmake() { need_version CMake cmake 4.4; }
 need_nodejs() { need_version Node.js node 26; }
 
 # promtool_path BUILD: prints the path of Prometheus' promtool. Debian 12 has it only in the package prometheus, which starts
@@ -159,7 +160,7 @@ build_tree() {
   local tree=$1 log
   shift
   log=$tree/build.log
-  need_version CMake cmake 4.4
+  need_cmake
   mkdir -p "$tree"
   if ! { cmake -S "$MAITRED_ROOT" -B "$tree" -G Ninja "$@" && cmake --build "$tree" --target "${BUILD_TARGET:-all}"; } >"$log" 2>&1; then
     tail -n 40 "$log" >&2

@@ -135,6 +135,20 @@ JS
   matches "*needs GCC 16 or Clang 22, or newer, but /usr/bin/gcc is GNU $version*" "$(tr -s ' \n' ' ' <<<"$output")"
 }
 
+@test "a build of the library alone with a compiler that lacks C23 says what to install" {
+  [ -x /usr/bin/gcc ] && ! /usr/bin/gcc -std=c23 -x c -E /dev/null >/dev/null 2>&1 || skip "/usr/bin/gcc knows C23"
+  run -1 cmake -S "$ROOT/client" -B "$BATS_TEST_TMPDIR/build" -G Ninja -DCMAKE_C_COMPILER=/usr/bin/gcc
+  matches "*/usr/bin/gcc cannot compile*needs a C23 compiler such as GCC 16*" "$(tr -s ' \n' ' ' <<<"$output")"
+}
+
+@test "the quickstart with an old CMake says only what to install" {
+  mkdir "$BATS_TEST_TMPDIR/old"
+  printf '#!/bin/sh\necho cmake version 3.25.1\n' >"$BATS_TEST_TMPDIR/old/cmake"
+  chmod +x "$BATS_TEST_TMPDIR/old/cmake"
+  run -1 env -u MAITRED_BIN PATH="$BATS_TEST_TMPDIR/old:$PATH" "$ROOT/scripts/quickstart" --dir "$BATS_TEST_TMPDIR/cluster"
+  same "error: install CMake 4.4 or newer (found: 3.25.1)" "$output"
+}
+
 @test "a tool that is too old or missing is refused with the version to install" {
   local installed
   installed=$(cmake --version | grep -m 1 -oE '[0-9.]+$')
