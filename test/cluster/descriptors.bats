@@ -20,12 +20,15 @@ let_go() {
 }
 # take_all COUNT PORT: so many clients connect at once, and say nothing. A node waits 3 s for them (HANDSHAKE_MS).
 take_all() {
-  local open
+  local open tracing
   let_go
+  tracing=$(trap -p DEBUG)
+  trap - DEBUG # bats traces each command, so that the first clients would time out before the last have come
   for _ in $(seq "$1"); do
     exec {open}<>"/dev/tcp/127.0.0.1/$2" || break
     taken+=("$open")
   done
+  eval "$tracing"
 }
 cut_past() { [ "$(metric 1 peer_strangers_cut_total)" -ge "$1" ]; }
 open_files() { find "/proc/$1/fd" -mindepth 1 | wc -l; }
