@@ -10,13 +10,17 @@ BUILD=$SYSTEM/src/build-test
 
 debian13() { "$ROOT/test/machines/debian13" --dir "$SYSTEM" "$@" 3>&-; }
 
-setup_file() {
+requirements() {
   [ "$(id -u)" = 0 ] || skip "a bare Debian needs root"
   ! sanitized || skip "a bare Debian has no sanitizers"
   grep -qx VERSION_CODENAME=bookworm /etc/os-release || skip "this computer does not have Debian 12"
   command -v micromamba >/dev/null || skip "micromamba is missing: it brings GCC 16 to Debian 13"
+}
+setup_file() {
+  ! would_skip requirements || return 0
   packages_need mmdebstrap rsync iproute2 dpkg-dev file
 }
+setup() { requirements; }
 teardown_file() { machines_end; }
 teardown() {
   cluster_end

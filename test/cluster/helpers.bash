@@ -223,6 +223,14 @@ is_sample() { [ -n "${MAITRED_TEST_SAMPLE:-}" ]; }
 # Whether the nodes are built with a sanitizer: they are slower, and have an allocator of their own.
 sanitized() { nm -D --defined-only "$BIN/maitred" | grep -qE ' __(asan|tsan)_init$'; }
 
+# would_skip FUNCTION: whether it calls skip. Debian 12's bats fails a file whose setup_file skips, so setup_file asks
+# this and returns, and setup calls the function.
+would_skip() { [ "$("$1"; echo runs)" != runs ]; }
+
+need_commit() {
+  git -C "$ROOT" cat-file -e "$1^{commit}" 2>/dev/null || skip "commit $1 is not in the git history: use a full clone"
+}
+
 # keepers_of PID: the ids of the processes that keep a node's memory until its connections are closed.
 keepers_of() { pgrep -P "$1"; }
 
@@ -311,7 +319,7 @@ hardened() {
 build_release() {
   local source=$BIN/release-$1
   RELEASE_BIN=$source/build
-  git -C "$ROOT" cat-file -e "$1^{commit}" 2>/dev/null || skip "commit $1 is not in the git history: use a full clone"
+  need_commit "$1"
   (
     flock 9 # tests that run side by side share the build
     if [ ! -d "$source" ]; then

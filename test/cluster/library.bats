@@ -2,13 +2,17 @@
 # Programs on libmaitre and a real cluster: the examples, and what was written for an earlier release.
 load helpers
 
+requirements() { ! sanitized || skip "a user's program has no sanitizers"; }
 setup_file() {
-  ! sanitized || skip "a user's program has no sanitizers"
+  ! would_skip requirements || return 0
   export prefix=$BATS_FILE_TMPDIR/installed
   cmake --install "$BIN" --component development --prefix "$prefix" >/dev/null && cluster_new 3
 }
-teardown_file() { sanitized || cluster_end; }
-setup() { cd "$BATS_TEST_TMPDIR" && export LD_LIBRARY_PATH=$BIN/client/src; }
+teardown_file() { cluster_end; }
+setup() {
+  requirements
+  cd "$BATS_TEST_TMPDIR" && export LD_LIBRARY_PATH=$BIN/client/src
+}
 teardown() { show_logs; }
 
 # books PROGRAM: the wedding finds a day, the restaurant serves.

@@ -6,9 +6,10 @@ load helpers
 # The tests' tools stay those of this build.
 packaged() { BIN=$PACKAGED "$@"; }
 
+requirements() { ! sanitized || skip "the packages have no sanitizers"; }
 setup_file() {
   local package unpacked=$BATS_FILE_TMPDIR/unpacked
-  ! sanitized || skip "the packages have no sanitizers"
+  ! would_skip requirements || return 0
   "$ROOT/scripts/optimise" --packages --bin "$BIN/optimised" >"$BATS_FILE_TMPDIR/optimise.log" 2>&1 3>&- ||
     { tail -n 20 "$BATS_FILE_TMPDIR/optimise.log"; return 1; }
   for package in "$BIN"/optimised/packages/*.deb; do dpkg-deb -x "$package" "$unpacked" || return 1; done
@@ -18,6 +19,7 @@ setup_file() {
   eval "$(packaged cluster env)"
   export MAITRE_URL BIN CLUSTER SECOND_PORT=$((PORT + 399)) SITE_DIR=$BATS_FILE_TMPDIR/site
 }
+setup() { requirements; }
 teardown_file() { cluster_end; }
 teardown() {
   load_abort

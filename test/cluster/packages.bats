@@ -22,14 +22,18 @@ process_ids() { on "$1" 'systemctl show --property MainPID "maitred@*" maitre-ga
 files_of() { on "$1" 'sha256sum /etc/maitre{d,d-setup,-gateway,-worker}/* | grep -v client.nodes'; }
 own_state() { cat /etc/passwd /etc/group; ls -d /etc/maitre* /var/lib/maitre* /etc/systemd/system/*/maitre* 2>/dev/null || true; }
 
-setup_file() {
+requirements() {
   [ "$(id -u)" = 0 ] || skip "a bare Debian needs root"
-  grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "a bare Debian has no sanitizers"
+  ! sanitized || skip "a bare Debian has no sanitizers"
+}
+setup_file() {
+  ! would_skip requirements || return 0
   packages_need mmdebstrap iproute2 dpkg-dev file python3-yaml
   own_state >"$BATS_FILE_TMPDIR/own"
   packages_make "$BATS_FILE_TMPDIR/packages"
   machines up "$BATS_FILE_TMPDIR/packages" 1
 }
+setup() { requirements; }
 teardown_file() {
   [ -e "$BATS_FILE_TMPDIR/own" ] || return 0
   machines down

@@ -4,8 +4,9 @@
 # The smoke tier runs this file, so it needs no browser, Node.js or web site.
 load helpers
 
+requirements() { ! sanitized || skip "a user's program has no sanitizers"; }
 setup_file() {
-  ! sanitized || skip "a user's program has no sanitizers"
+  ! would_skip requirements || return 0
   cluster_new 3 || return 1
   export YEAR=$(($(date +%Y) + 1)) API=http://127.0.0.1:$((PORT + 399))/v1
   ROOM=$(new_offer "$(new_provider hotel Lighthouse)" --kind room --bucket-kind night --first "$YEAR-01-01" \
@@ -18,6 +19,7 @@ setup_file() {
     --cluster "$MAITRE_CLUSTER" >"$CLUSTER/gateway.log" 2>&1 3>&- &
   until_true 20 curl -fs --noproxy '*' "$API/providers"
 }
+setup() { requirements; }
 teardown_file() { cluster_end; }
 teardown() {
   load_abort

@@ -5,10 +5,14 @@
 load helpers
 load machines
 
-setup_file() {
-  local old=${MAITRED_OLD_PACKAGES:-}
+requirements() {
   [ "$(id -u)" = 0 ] || skip "a bare Debian needs root"
   ! sanitized || skip "a bare Debian has no sanitizers"
+  [ -n "${MAITRED_OLD_PACKAGES:-}" ] || need_commit "$LAST_RELEASE"
+}
+setup_file() {
+  local old=${MAITRED_OLD_PACKAGES:-}
+  ! would_skip requirements || return 0
   packages_need mmdebstrap iproute2 dpkg-dev file
   if [ -z "$old" ]; then
     build_release "$LAST_RELEASE" OFF all
@@ -22,6 +26,7 @@ setup_file() {
   export OLD NEW
   three_machines "$BATS_FILE_TMPDIR/packages" "$OLD"
 }
+setup() { requirements; }
 teardown_file() { machines_end; }
 teardown() { show_journals; }
 
