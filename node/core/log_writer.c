@@ -1,7 +1,6 @@
 /* A thread commits one batch at a time, synced, while the reactor collects the next. The reactor never syncs a batch
  * itself: a disk that suddenly became slow would silence the node, and the others would elect new leaders. */
 #include <sched.h>
-#include <time.h>
 
 #include "node/core/core.h"
 
@@ -160,11 +159,7 @@ static bool stays_open (struct core *core)
 /* Waiting for a quick disk costs less than further loop iterations with smaller batches. False: the commit goes on. */
 static bool await_commit (struct writer *writer)
 {
-    struct timespec until;
-    clock_gettime (CLOCK_MONOTONIC, &until);
-    until.tv_nsec += QUICK_WAIT_NS;
-    until.tv_sec += until.tv_nsec / 1000000000;
-    until.tv_nsec %= 1000000000;
+    const struct timespec until = worker_deadline (QUICK_WAIT_NS);
     pthread_mutex_lock (&writer->worker.lock);
     while (!writer->done && pthread_cond_timedwait (&writer->worker.wake, &writer->worker.lock, &until) == 0)
         continue;

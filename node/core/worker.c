@@ -40,6 +40,16 @@ void worker_stop (struct worker *worker)
     worker->started = false;
 }
 
+struct timespec worker_deadline (uint64_t ns)
+{
+    struct timespec until;
+    clock_gettime (CLOCK_MONOTONIC, &until);
+    ns += (uint64_t) until.tv_nsec;
+    until.tv_sec += (time_t) (ns / 1000000000);
+    until.tv_nsec = (long) (ns % 1000000000);
+    return until;
+}
+
 void worker_notify (struct worker *worker)
 {
     uint64_t one = 1;

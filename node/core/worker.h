@@ -10,6 +10,7 @@
 
 #include <pthread.h>
 #include <stdint.h>
+#include <time.h>
 
 #include "schemas/runtime/status.h"
 
@@ -32,6 +33,9 @@ WARN_UNUSED enum status worker_start (
 
 /* Waits for the threads to return. Nothing, where worker_start never was. */
 void worker_stop (struct worker *worker);
+
+/* The time `ns` from now, for a timed wait on `wake`. */
+struct timespec worker_deadline (uint64_t ns);
 
 /* By a thread: wakes the reactor. */
 void worker_notify (struct worker *worker);

@@ -5,7 +5,6 @@
  * memory, which holds every entry that is still needed: it is written anew, and cut behind a write-back of all.
  */
 #include <errno.h>
-#include <time.h>
 
 #include "node/store/store_purge.h"
 #include "node/upkeep/upkeep.h"
@@ -20,11 +19,7 @@ static bool pace (struct upkeep *upkeep, uint64_t bytes)
 {
     struct scrubber *scrubber = &upkeep->scrubber;
     uint64_t ns = bytes * 1000000 / (upkeep->core->config.limits.scrub_bytes_per_s / 1000 + 1);
-    struct timespec until;
-    clock_gettime (CLOCK_MONOTONIC, &until);
-    ns += (uint64_t) until.tv_nsec;
-    until.tv_sec += (time_t) (ns / 1000000000);
-    until.tv_nsec = (long) (ns % 1000000000);
+    const struct timespec until = worker_deadline (ns);
     pthread_mutex_lock (&scrubber->worker.lock);
     scrubber->bytes += bytes;
     while (!scrubber->worker.stop && !scrubber->cancel &&
