@@ -142,8 +142,7 @@ has_new_key() { # NODE BEFORE: and the record knows no other
   done
   refused 4 OWN_TOKEN_ENDS cluster rotate-secret --end-old
   maitre cluster rotate-secret --end-old --token "$new"
-  ended() { for n in 1 2 3 4; do ! maitre auth whoami --node "$n" 2>/dev/null || return 1; done; }
-  until_true 5 ended
+  for n in 4 3 2 1; do run -7 maitre auth whoami --node "$n"; done
   maitre auth whoami --token "$new"
 }
 

@@ -367,9 +367,14 @@ static int say_awaited (const struct change *change)
         record->awaited_count == 1 ? "" : "s", nodes);
 }
 
-/* A node hears a little later than others which secret signs, and would still give out tokens of the former one. Who does not answer
- * gives out none either. */
-static bool signs_everywhere (const struct change *change)
+static bool is_rotated (const struct change *change, const struct keyring *record)
+{
+    return (change->request.word == KEY_WORD_END_SECRET ? record->oldest : record->signs) >= change->request.secret;
+}
+
+/* A node hears of the change a little later than others, and would still give out or accept tokens of the former secret.
+ * One that does not answer does neither. */
+static bool is_rotated_everywhere (const struct change *change)
 {
     struct members_request members_request = {0};
     struct keyring_request request = {.has_known = false};
@@ -383,7 +388,7 @@ static bool signs_everywhere (const struct change *change)
         options.node = (uint32_t) members->nodes[i].node;
         if (members->nodes[i].state == NODE_STATE_ALIVE && !members->nodes[i].has_forbidden &&
             cli_ask (change->client, METHOD_NUMBER_CLUSTER_KEYRING, &request, &options, (void **) &there) == MAITRE_OK)
-            everywhere = there->keyring.signs >= change->request.secret;
+            everywhere = is_rotated (change, &there->keyring);
         free (there);
         there = NULL;
     }
@@ -397,15 +402,18 @@ static int rotate (struct change *change)
         return cli_failed (change->cli, maitre_error (change->client));
     bool ends = change->request.word == KEY_WORD_END_SECRET;
     change->request.has_secret = !ends;
-    change->request.secret = change->now->keyring.secret + 1;
+    change->request.secret = change->now->keyring.secret + !ends;
     int code = begin (change);
-    bool over = ends;
+    bool over = ends && (!change->watched || (code == CLI_OK && is_rotated_everywhere (change)));
     while (code == CLI_OK && change->watched && !over && cli_clock_ms (CLOCK_MONOTONIC) < change->deadline_ms) {
         wait_a_little (change);
-        over = look (change) && change->now->keyring.signs >= change->request.secret && signs_everywhere (change);
+        over = look (change) && is_rotated (change, &change->now->keyring) && is_rotated_everywhere (change);
     }
     if (code != CLI_OK)
         return code;
+    if (ends && !over)
+        return cli_complain (CLI_UNAVAILABLE,
+            "the former secret has ended, but a node may not know yet and still accept its tokens: see maitre status");
     if (change->watched && !over)
         return change->now != NULL
                    ? say_awaited (change)
