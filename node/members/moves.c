@@ -90,9 +90,14 @@ static bool write_silent (
     if (ms == 0)
         return false;
     write_time (ms, time);
-    snprintf (text, MOVES_WAITS_BYTES,
-        "shard %u waits: node %u has not answered for %s (start it; if its disk is lost: maitre node replace %u)",
-        shard, node, time, node);
+    if (membership->core->map.link_up[node])
+        snprintf (text, MOVES_WAITS_BYTES,
+            "shard %u waits: node %u has not answered for %s (it is connected: check its disk and its load)", shard,
+            node, time);
+    else
+        snprintf (text, MOVES_WAITS_BYTES,
+            "shard %u waits: node %u has not answered for %s (start it; if its disk is lost: maitre node replace %u)",
+            shard, node, time, node);
     return true;
 }
 

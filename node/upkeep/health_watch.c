@@ -198,12 +198,12 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
 /* ---- the facts */
 
 static enum health_presence presence_of (
-    const struct core *core, const struct cluster_member *listed, const struct gossip_member *member)
+    const struct membership *membership, const struct cluster_member *listed, const struct gossip_member *member)
 {
     if (listed->forbidden)
         return HEALTH_FORBIDDEN;
-    if (core->impostors[listed->node])
-        return HEALTH_WRONG_FOLDER;
+    if (membership->core->impostors[listed->node]) /* so is a new node that has not been heard yet */
+        return id_is_zero (&membership->peers[listed->node].told) ? HEALTH_UNREACHABLE : HEALTH_WRONG_FOLDER;
     if (member != NULL && member->state == GOSSIP_ALIVE)
         return HEALTH_ALIVE;
     return member != NULL && member->state == GOSSIP_LEFT ? HEALTH_STOPPED : HEALTH_UNREACHABLE;
@@ -214,7 +214,7 @@ static void collect_node (const struct upkeep *upkeep, const struct cluster_memb
     const struct gossip *gossip = upkeep->membership->gossip;
     const struct gossip_member *member = gossip_member_by_node (gossip, listed->node), *self = gossip_self (gossip);
     struct endpoint endpoint;
-    *node = (struct health_node){.node = listed->node, .presence = presence_of (upkeep->core, listed, member)};
+    *node = (struct health_node){.node = listed->node, .presence = presence_of (upkeep->membership, listed, member)};
     node->awaited = moves_awaits (upkeep->membership, listed->node);
     snprintf (node->machine, sizeof node->machine, "%.96s",
         endpoint_take (listed->client_endpoint, &endpoint) ? endpoint.host : listed->client_endpoint);
