@@ -160,6 +160,7 @@ struct calls {
     struct id *revoked; /* being collected over pages */
     size_t revoked_count;
     uint64_t revoked_sum;         /* of the list in the data folder */
+    uint64_t revoked_lost_notes;  /* the file writer's count before that list was queued */
     struct key_ids linkless;      /* the API keys whose links have ended, as of the last whole list */
     struct key_ids linkless_next; /* being collected over pages */
     uint64_t ended_checked_ms, ended_since_ms;

@@ -22,9 +22,10 @@ static void keep (struct calls *calls)
     struct list_ended_tokens_reply all = {.now_ms = calls->ended_since_ms};
     all.ended = (struct ended_tokens *) identity_ended (calls->identity, &all.ended_count);
     if (all.ended_count > LIST_ENDED_TOKENS_REPLY_ENDED_COUNT_MAX ||
-        codec_encode (&list_ended_tokens_reply_type, &all, core->page, CORE_PAGE_BYTES_MAX, &len) != STATUS_OK ||
-        core_file_note (core, ENDED_FILE, bytes_of (core->page, len)) != STATUS_OK)
+        codec_encode (&list_ended_tokens_reply_type, &all, core->page, CORE_PAGE_BYTES_MAX, &len) != STATUS_OK)
         event_log (EVENT_LOG_WARN, "the list of ended tokens could not be kept for the next start");
+    else
+        file_writer_note (&core->files, ENDED_FILE, bytes_of (core->page, len));
 }
 
 /* False: it does not read. */

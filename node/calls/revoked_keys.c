@@ -51,13 +51,17 @@ static bool collect (struct calls *calls, const struct list_api_keys_reply *repl
     return true;
 }
 
-/* Written when it has changed; the list comes in the order of ids. */
+/* Written when it has changed or may have been lost; the list comes in the order of ids. */
 static void keep (struct calls *calls)
 {
     struct bytes ids = bytes_of (calls->revoked, calls->revoked_count * sizeof *calls->revoked);
     uint64_t sum = checksum64 (calls->revoked_count, ids);
-    if (sum != calls->revoked_sum && store_file_put (calls->core->store, REVOKED_FILE, ids) == STATUS_OK)
-        calls->revoked_sum = sum;
+    struct file_writer *files = &calls->core->files;
+    const uint64_t lost_notes = files->lost_notes;
+    if (sum != calls->revoked_sum || lost_notes != calls->revoked_lost_notes)
+        file_writer_note (files, REVOKED_FILE, ids);
+    calls->revoked_sum = sum;
+    calls->revoked_lost_notes = lost_notes;
 }
 
 void revoked_keys_load (struct calls *calls)

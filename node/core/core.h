@@ -16,6 +16,7 @@
 #include "node/core/clock.h"
 #include "node/core/event_log.h"
 #include "node/core/failure.h"
+#include "node/core/file_writer.h"
 #include "node/core/node_config.h"
 #include "node/core/poller.h"
 #include "node/core/worker.h"
@@ -58,7 +59,8 @@ enum check_failure { CHECK_PASSED = 0, CHECK_FAILED, CHECK_FAILED_IN_MEMORY };
 /* The services' view of a replica's state: survives a change of the table under it. */
 struct replica {
     uint32_t shard;
-    uint64_t id; /* replica id */
+    uint64_t id;     /* replica id */
+    uint64_t ticket; /* of the files/map that says it was made: until that is written, it hears no other replica */
     uint32_t generation;
     struct shard *core;
     struct table *table;
@@ -124,6 +126,7 @@ struct counters {
 struct core {
     struct node_config config;
     struct store *store;
+    struct file_writer files;
     struct transport *transport;
     struct poller poller;
     struct route_map map;
@@ -143,9 +146,10 @@ struct core {
     uint64_t now_ms, now_us; /* of this turn */
     uint64_t wall_median_ms; /* what most nodes' clocks say; 0: not known */
     uint64_t started_ms;
-    uint64_t incarnation; /* of this life */
-    uint64_t life;        /* the highest that a replica of it has */
-    uint64_t keys_number; /* of the record of keys: clients ask for the ring when either is newer */
+    uint64_t incarnation;      /* of this life */
+    uint64_t life;             /* the highest that a replica of it has */
+    uint64_t keys_number;      /* of the record of keys: clients ask for the ring when either is newer */
+    uint64_t kept_keys_number; /* of the record that is on the disk, which other nodes rely on */
     uint64_t rules; /* in force in the cluster, as far as is known here: nothing newer is written or sent (upgrade.c) */
     bool upgrading; /* newer ones are in force in a moment, or already, and not heard of here yet */
     bool founding;  /* this life began with an empty folder */
@@ -200,13 +204,6 @@ struct core {
 /* The next start goes on above it, and above what was kept before: gossip and replicas that start over both count. */
 uint64_t incarnation_after (uint64_t last);
 WARN_UNUSED enum status incarnation_keep (struct core *core, uint64_t incarnation);
-
-/* Stores a file that the node can do without. A slow disk is not synced, because the wait would cost the leaderships. */
-WARN_UNUSED static inline enum status core_file_note (struct core *core, const char *name, struct bytes content)
-{
-    return store_file_replace (core->store, name, content,
-        core->leadership.nodes[core->config.node].sync_ms < core->config.election_timeout_ms / 10);
-}
 
 /* log_writer.c */
 WARN_UNUSED enum status log_writer_start (struct core *core);

@@ -22,7 +22,7 @@ enum wait_source {
     WAIT_LINKS,   /* connections to peers */
     WAIT_CALLS,   /* of clients */
     WAIT_CLIENTS, /* connections of clients */
-    WAIT_WORKERS, /* a password is hashed, or state written back */
+    WAIT_WORKERS, /* a password is hashed, or state or a file is written */
     WAIT_OTHER,   /* descriptors that their own code reads */
     WAIT_SOURCES,
 };

@@ -1,4 +1,4 @@
-/* Threads beside the reactor's: the log writer, the flusher, the scrubber and the password workers.
+/* Threads beside the reactor's: the log and file writers, the flusher, the scrubber and the password workers.
  *
  * Room: node/core. Ownership: the reactor starts and stops them; what they share with it lies beside their struct worker,
  * under its lock. They never touch anything else of the node but what any thread may use (the store, the identity's keys).

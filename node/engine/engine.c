@@ -282,6 +282,7 @@ static bool open_all (struct engine *engine, struct node_error *error)
     struct upkeep *upkeep = &engine->upkeep;
     if (!open_memory (engine, error) || !open_identity (engine, error) || !open_store (core, error))
         return false;
+    core->files.store = core->store;
     revoked_keys_load (&engine->calls);
     ended_tokens_load (&engine->calls);
     /* Reading the log takes seconds where it is long: whoever could connect meanwhile would send calls, and wait. */
@@ -298,8 +299,8 @@ static bool open_all (struct engine *engine, struct node_error *error)
     if (!roster_dial (membership, error))
         return false;
     if (failpoint (FAILPOINT_START_THREADS) || log_writer_start (core) != STATUS_OK ||
-        flusher_start (upkeep) != STATUS_OK || password_workers_start (&engine->calls) != STATUS_OK ||
-        scrubber_start (upkeep) != STATUS_OK)
+        file_writer_start (&core->files) != STATUS_OK || flusher_start (upkeep) != STATUS_OK ||
+        password_workers_start (&engine->calls) != STATUS_OK || scrubber_start (upkeep) != STATUS_OK)
         return node_fail (error, NODE_EXIT_RESOURCES, "threads cannot be started: raise the limits of processes");
     return metrics_open (engine, error);
 }
@@ -348,6 +349,7 @@ void engine_close (struct engine **self_p)
     password_workers_stop (calls);
     flusher_stop (upkeep);
     log_writer_stop (core);
+    file_writer_stop (&core->files);
     calls_close (calls);
     backup_images_close (upkeep);
     replicas_close (core);

@@ -57,6 +57,7 @@ static void fill_wait (struct engine *engine)
     poller_add (poller, WAIT_OTHER, NULL, core->writer.worker.event_fd);
     poller_add (poller, WAIT_WORKERS, NULL, engine->upkeep.flusher.worker.event_fd);
     poller_add (poller, WAIT_WORKERS, NULL, engine->calls.workers.worker.event_fd);
+    poller_add (poller, WAIT_WORKERS, NULL, core->files.worker.event_fd);
     poller_add (poller, WAIT_OTHER, NULL, engine->stop_fd);
 }
 
@@ -127,6 +128,7 @@ static void slow_tick (struct engine *engine)
     twin_tick (membership);
     placement_record_tick (membership);
     keyring_tick (membership);
+    key_calls_tick (membership);
     new_folder_tick (membership);
     introduction_tick (membership);
     recovery_tick (membership);
@@ -191,6 +193,7 @@ static void turn (struct engine *engine)
     if (poller_take (&core->poller, WAIT_WORKERS)) {
         password_workers_completed (calls);
         flush_completed (upkeep);
+        (void) worker_notified (&core->files.worker); /* those who wait look at their tickets */
     }
     peer_links_drain (membership);
     peer_frames_drain (engine);

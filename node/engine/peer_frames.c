@@ -69,6 +69,12 @@ static bool speaks_for (const struct core *core, uint32_t node, uint32_t shard, 
     return false;
 }
 
+static struct replica *listener (struct core *core, uint32_t shard)
+{
+    struct replica *replica = replica_of (core, shard);
+    return replica != NULL && file_writer_has_written (&core->files, replica->ticket) ? replica : NULL;
+}
+
 /* A full disk keeps its reserve for when the shard cannot commit without it. The leader then refuses clients' writes, and
  * its own few entries keep elections, reads and backups working. */
 static bool takes_entries (const struct core *core, const struct replica *replica, uint32_t leader)
@@ -91,7 +97,7 @@ static void receive_raft (struct engine *engine, uint32_t node, struct bytes ite
         core->counters.invalid++;
         return;
     }
-    struct replica *replica = replica_of (core, message.shard);
+    struct replica *replica = listener (core, message.shard);
     if (replica == NULL || message.to != replica->id || !speaks_for (core, node, message.shard, message.from))
         return; /* of a placement that is over */
     observer_message (&engine->observer, replica, &message, core->now_ms);
@@ -139,7 +145,7 @@ static void receive_chunk (struct upkeep *upkeep, uint32_t node, struct bytes it
         core->counters.invalid++;
         return;
     }
-    struct replica *replica = replica_of (core, (uint32_t) chunk.shard);
+    struct replica *replica = listener (core, (uint32_t) chunk.shard);
     if (replica == NULL || (upkeep->ingester != NULL && upkeep->ingester != replica) ||
         !takes_chunk (core, replica, node, chunk.data.len))
         return;

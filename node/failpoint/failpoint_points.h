@@ -169,7 +169,7 @@ POINT (MEND_GONE, "mend.gone", PASS, "mend", "the new one counts, the old one is
 POINT (REPLICA_MAKE_BEFORE, "replica.make.before", PASS, "moves", "empty replicas are made for what others give away")
 POINT (REPLICA_MAKE_AFTER, "replica.make.after", PASS, "moves", "... are on disk, files/map does not say so yet")
 POINT (REPLICA_DROP_BEFORE, "replica.drop.before", PASS, "moves", "replicas that others have by now are dropped")
-POINT (REPLICA_DROP_AFTER, "replica.drop.after", PASS, "moves", "... are gone from the log, not from memory")
+POINT (REPLICA_DROP_AFTER, "replica.drop.after", PASS, "moves", "... are gone from the log, their state is not")
 POINT (DRAIN_BEGIN, "drain.begin", PASS, "drain", "a planned stop begins")
 POINT (DRAIN_HAND_OVER, "drain.hand_over", PASS, "drain", "leaderships are handed over")
 POINT (DRAIN_OVER, "drain.over", PASS, "drain", "nothing is led here any more, no call waits")

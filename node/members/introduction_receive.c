@@ -85,8 +85,7 @@ static void take (struct membership *membership, struct bytes message, const str
         !has_other_members (&core->config.nodes, introduction))
         return;
     /* Before any of them is met: files/peers must never name more nodes than the next start knows. */
-    if (store_file_put (core->store, INTRODUCTION_FILE, message) != STATUS_OK)
-        node_halt ("files of the data folder cannot be written: check the disk");
+    file_writer_put (&core->files, INTRODUCTION_FILE, message, "the list of introduced members");
     roster_extend (&core->config.nodes, core->config.curve, introduction->members, introduction->members_count);
     event_log (EVENT_LOG_INFO, "a running node has introduced the cluster's present members",
         event_log_u64 ("members", roster_count (core)));

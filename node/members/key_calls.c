@@ -39,20 +39,34 @@ static void changed (void *asker, struct call *own, const struct route_answer *s
         answer (membership, call, reply.number);
 }
 
-static void change (struct membership *membership, struct call *call, const struct change_keyring_request *request)
+/* One change at a time. False: the call is refused. */
+static bool admit (struct membership *membership, struct call *call)
 {
-    uint64_t *waits = &membership->keyring.client_call;
-    if (*waits != 0 && call_find (membership->calls, *waits) != NULL) {
+    struct keyring_state *state = &membership->keyring;
+    if (state->client_call != 0 && call_find (membership->calls, state->client_call) != NULL) {
         call_refuse (membership->calls, call, STATUS_UNAVAILABLE, "KEYS_CHANGE",
             "this node is about another change of keys: try again", 100);
-        return;
+        return false;
     }
-    *waits = call_token (membership->calls, call);
-    if (keyring_tell (membership, request, changed, call_remaining_ms (membership->core, call)))
+    state->client_call = call_token (membership->calls, call);
+    state->waits_for_disk = false;
+    return true;
+}
+
+static void propose (
+    struct membership *membership, struct call *call, const struct change_keyring_request *request, call_answered *done)
+{
+    if (keyring_tell (membership, request, done, call_remaining_ms (membership->core, call)))
         return;
-    *waits = 0;
+    membership->keyring.client_call = 0;
     call_refuse (membership->calls, call, STATUS_RESOURCE_EXHAUSTED, "NODE_BUSY",
         "this node has as many calls in flight as it may; slow down", 10);
+}
+
+static void change (struct membership *membership, struct call *call, const struct change_keyring_request *request)
+{
+    if (admit (membership, call))
+        propose (membership, call, request, changed);
 }
 
 /* ---- a node's key */
@@ -117,15 +131,7 @@ static void renew_key (
 
 static void renew_secret (struct membership *membership, struct call *call, const struct change_keys_request *request)
 {
-    struct core *core = membership->core;
     const struct keyring *record = &membership->keyring.record;
-    uint64_t awaited[CLUSTER_NODES_MAX];
-    struct change_keyring_request step = {.step = KEYRING_STEP_ADD_SECRET,
-        .has_secret = true,
-        .secret = request->secret,
-        .has_print = true,
-        .has_awaited = true,
-        .awaited = awaited};
     if (!request->has_secret)
         refuse_as (membership, call, KEYRING_BAD_REQUEST);
     else if (request->secret <= record->secret)
@@ -136,15 +142,50 @@ static void renew_secret (struct membership *membership, struct call *call, cons
         refuse_as (membership, call, KEYRING_FORMER_COUNTS);
     else if (identity_newest_secret (membership->calls->identity) < record->signs) /* the new ring keeps that one */
         refuse_as (membership, call, KEYRING_SPREADING);
-    else {
-        for (uint32_t i = 0; i < core->config.nodes.node_count; i++) {
-            const struct cluster_member *member = &core->config.nodes.nodes[i];
-            if (!member->left && !member->forbidden)
-                awaited[step.awaited_count++] = member->node;
-        }
-        step.print = own_keys_renew_secret (membership, (uint32_t) request->secret);
-        change (membership, call, &step);
+    else if (admit (membership, call)) {
+        own_keys_renew_secret (membership);
+        membership->keyring.waits_for_disk = true;
     }
+}
+
+/* A client that repeats its call reaches several nodes, and each makes a secret of that number. Any of them will do. */
+static void secret_added (void *asker, struct call *own, const struct route_answer *said)
+{
+    struct membership *membership = asker;
+    struct call *call = call_find (membership->calls, membership->keyring.client_call);
+    if (call == NULL || said->reason == NULL ||
+        strcmp (said->reason, keyring_objection (KEYRING_OVERTAKEN)->reason) != 0) {
+        changed (asker, own, said);
+        return;
+    }
+    membership->keyring.client_call = 0;
+    answer (membership, call, membership->keyring.record.number);
+}
+
+/* The record may name the fresh secret only once that cannot be lost. */
+void key_calls_tick (struct membership *membership)
+{
+    struct core *core = membership->core;
+    struct keyring_state *state = &membership->keyring;
+    if (!state->waits_for_disk || !file_writer_has_written (&core->files, state->ticket))
+        return;
+    state->waits_for_disk = false;
+    uint64_t awaited[CLUSTER_NODES_MAX];
+    struct change_keyring_request step = {.step = KEYRING_STEP_ADD_SECRET,
+        .has_secret = true,
+        .secret = identity_ring_newest (state->fresh),
+        .has_print = true,
+        .print = identity_ring_print (state->fresh),
+        .has_awaited = true,
+        .awaited = awaited};
+    for (uint32_t i = 0; i < core->config.nodes.node_count; i++) {
+        const struct cluster_member *member = &core->config.nodes.nodes[i];
+        if (!member->left && !member->forbidden)
+            awaited[step.awaited_count++] = member->node;
+    }
+    struct call *call = call_find (membership->calls, state->client_call);
+    if (call != NULL)
+        propose (membership, call, &step, secret_added);
 }
 
 static void end_secret (struct membership *membership, struct call *call, uint32_t token_secret)

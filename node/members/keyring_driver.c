@@ -84,6 +84,7 @@ bool keyring_load (struct membership *membership, struct node_error *error)
     else if (status != STATUS_NOT_FOUND)
         event_log (EVENT_LOG_WARN, "the kept record of keys does not read: it counts when the cluster tells it");
     free (content);
+    core->kept_keys_number = core->keys_number;
     return true;
 }
 
@@ -119,8 +120,7 @@ void keyring_take (struct membership *membership, struct bytes bytes)
     }
     if (record.number <= membership->keyring.record.number)
         return;
-    if (store_file_put (core->store, RECORD_FILE, bytes) != STATUS_OK)
-        node_halt ("files of the data folder cannot be written: check the disk");
+    membership->keyring.ticket = file_writer_put (&core->files, RECORD_FILE, bytes, "the record of keys");
     tell_forbidden (core, &record);
     use (membership, &record);
     if (!roster_dial (membership, &error)) /* the others are dialled all the same */
@@ -290,6 +290,8 @@ void keyring_tick (struct membership *membership)
     struct keyring_state *state = &membership->keyring;
     struct change_keyring_request request;
     uint8_t key[CURVE_KEY_BYTES];
+    if (file_writer_has_written (&core->files, state->ticket))
+        core->kept_keys_number = core->keys_number;
     /* A node without replicas learns the cluster version from the leader of shard 0, whose key may have changed. */
     if ((core->rules < RULES_2 && core->replicas_count > 0) || !core->config.curve)
         return;

@@ -36,13 +36,14 @@ struct placement_state {
     struct placement record; /* its arrays in memory[half] */
     uint8_t *memory[2];
     bool half;
-    bool on_disk;  /* there is files/map */
-    bool pinned;   /* files/shape says so */
-    bool founded;  /* this node's replicas by the record were made */
-    uint64_t made; /* with rows: but for those from this id on, which may not be */
-    bool settling; /* replicas are to be made or dropped (upkeep/settle.c) */
-    uint64_t seen; /* checksum of what the own replica of shard 0 last said */
-    bool asking;   /* the leader of shard 0, in a call of this node's own */
+    bool on_disk;    /* there is files/map */
+    bool pinned;     /* files/shape says so */
+    bool founded;    /* this node's replicas by the record were made */
+    uint64_t made;   /* with rows: but for those from this id on, which may not be */
+    bool settling;   /* replicas are to be made or dropped (upkeep/settle.c) */
+    uint64_t ticket; /* of the file writer, for files/map */
+    uint64_t seen;   /* checksum of what the own replica of shard 0 last said */
+    bool asking;     /* the leader of shard 0, in a call of this node's own */
     uint64_t asked_ms;
     uint32_t asked_count, ask_node;
     uint64_t foreign_ms; /* when it was last said that the others are not of this cluster */
@@ -67,16 +68,19 @@ struct keyring_state {
     struct keyring record; /* its arrays in memory[half] */
     uint8_t *memory[2];
     bool half;
-    uint64_t seen; /* checksum of what the own replica of shard 0 last said */
-    bool asking;   /* another node */
+    uint64_t seen;   /* checksum of what the own replica of shard 0 last said */
+    uint64_t ticket; /* of the file writer, for the record and the secrets */
+    bool asking;     /* another node */
     uint64_t asked_ms;
     uint32_t asked_count, ask_node;
     bool telling; /* the system shard, of a step of this node's own */
     uint64_t told_ms;
     uint64_t client_call;               /* that waits for a change; 0: none */
+    bool waits_for_disk;                /* that call, until the fresh secret is written */
     struct curve_keys next;             /* the pair that this node goes over to; empty: none */
     uint64_t heard_ms;                  /* since when the record has it */
     uint8_t fresh[IDENTITY_RING_BYTES]; /* of a secret made here; zero: none */
+    uint64_t fresh_signs;               /* the secret that signed when it was made; 0: made before this start */
     bool confirming, confirmed;         /* keyring_confirm */
     /* By node - 1: the key of nodes.conf, whatever the record has changed since; "" for nodes that it does not list. */
     char listed[CLUSTER_NODES_MAX][CURVE_KEY_TEXT_LEN + 1];
@@ -292,8 +296,8 @@ bool own_keys_load (struct membership *membership, struct node_error *error);
 void own_keys_close (struct membership *membership);
 bool own_keys_whole (const struct membership *membership);             /* this node has the newest secret */
 void own_keys_hear (struct membership *membership, struct bytes ring); /* a ring of somebody's: taken if it has that */
-/* Makes and keeps a secret, and says by what the record can know it. */
-struct id own_keys_renew_secret (struct membership *membership, uint32_t number);
+/* Makes and queues the next secret, `fresh`. A repeat keeps it, because the first try may still commit. */
+void own_keys_renew_secret (struct membership *membership);
 /* Begins to change this node's key pair. False: none could be made. */
 bool own_keys_renew (struct membership *membership);
 /* Whether the record expects a rotated key of this node that this data folder does not have. */
@@ -304,6 +308,7 @@ bool own_keys_step (
 
 /* key_calls.c: cluster.ChangeKeys; token_secret: the number of the secret that signed the caller's token */
 void key_calls_change (struct membership *membership, struct call *call, struct bytes body, uint32_t token_secret);
+void key_calls_tick (struct membership *membership);
 
 /* new_folder.c: a node with a new data folder has the secret and the members of its files, which may be years old, and no list of
  * revoked keys. It accepts no token until the system shard's leader has brought it up to date. */
@@ -380,6 +385,7 @@ void upgrade_answer (struct membership *membership, struct call *call, const str
 bool shape_check (struct membership *membership, bool *pinned, struct node_error *error);
 bool shape_pin (struct core *core, struct node_error *error);
 bool shape_placed (struct membership *membership, struct node_error *error); /* pins that there is a files/map */
+void shape_queue_placed (struct membership *membership);                     /* the same, while the node runs */
 
 /* twin.c: somebody told `incarnation` for this node's folder, and it was not this life. One of the two stops. */
 void twin_heard (struct membership *membership, uint64_t incarnation);

@@ -30,8 +30,7 @@ void new_folder_tick (struct membership *membership)
     /* The lists come first: a leader that has answered a read has applied every committed change of keys. */
     if (!membership->new_folder.waiting || calls->revoked_due || calls->ended_due || !keyring_confirm (membership))
         return;
-    if (store_file_put (membership->core->store, MEMBERS_NEW_FILE, bytes_of (NULL, 0)) != STATUS_OK)
-        event_log (EVENT_LOG_WARN, "files/" MEMBERS_NEW_FILE " cannot be written: check the disk");
+    file_writer_note (&membership->core->files, MEMBERS_NEW_FILE, bytes_of (NULL, 0));
     membership->new_folder.waiting = false;
     introduction_stop_accepting (membership);
 }

@@ -127,8 +127,7 @@ bool own_keys_whole (const struct membership *membership)
 static void take_ring (struct membership *membership, struct bytes ring)
 {
     const struct keyring *record = &membership->keyring.record;
-    if (store_file_put (membership->core->store, SECRETS_FILE, ring) != STATUS_OK)
-        node_halt ("the cluster's secret cannot be written: check the disk");
+    membership->keyring.ticket = file_writer_put (&membership->core->files, SECRETS_FILE, ring, "the cluster's secret");
     if (identity_ring_take (membership->calls->identity, ring) != STATUS_OK) {
         event_log (EVENT_LOG_ERROR, "another node has the secret of another cluster: compare their cluster.secret");
         return;
@@ -146,13 +145,16 @@ void own_keys_hear (struct membership *membership, struct bytes ring)
         event_log_u64 ("secret", membership->keyring.record.secret));
 }
 
-struct id own_keys_renew_secret (struct membership *membership, uint32_t number)
+void own_keys_renew_secret (struct membership *membership)
 {
-    uint8_t *fresh = membership->keyring.fresh;
-    identity_ring_renew (membership->calls->identity, number, fresh);
-    if (store_file_put (membership->core->store, FRESH_FILE, bytes_of (fresh, IDENTITY_RING_BYTES)) != STATUS_OK)
-        node_halt ("the cluster's secret cannot be written: check the disk");
-    return identity_ring_print (fresh);
+    struct keyring_state *state = &membership->keyring;
+    const uint32_t number = (uint32_t) state->record.secret + 1;
+    if (state->fresh_signs == state->record.signs && identity_ring_newest (state->fresh) == number)
+        return;
+    state->fresh_signs = state->record.signs;
+    identity_ring_renew (membership->calls->identity, number, state->fresh);
+    state->ticket = file_writer_put (
+        &membership->core->files, FRESH_FILE, bytes_of (state->fresh, IDENTITY_RING_BYTES), "the cluster's secret");
 }
 
 /* ---- the own key pair */
@@ -241,6 +243,8 @@ bool own_keys_step (struct membership *membership, struct change_keyring_request
     const struct keyring *record = &membership->keyring.record;
     uint32_t node = core->config.node;
     own_keys_hear (membership, bytes_of (membership->keyring.fresh, IDENTITY_RING_BYTES));
+    if (!file_writer_has_written (&core->files, membership->keyring.ticket))
+        return false;
     if (!keyring_awaits (record, node) || !own_keys_whole (membership))
         node = gone (membership);
     if (node != 0) {

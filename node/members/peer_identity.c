@@ -15,10 +15,9 @@ static void save_peers (struct membership *membership)
     for (uint32_t node = 0; node <= CLUSTER_NODES_MAX; node++)
         memcpy (content + node * ID_SIZE, membership->peers[node].uuid.b, ID_SIZE);
     size_t len = ((size_t) core->config.nodes.node_count + 1) * ID_SIZE;
-    if (failpoint (FAILPOINT_PEERS_BEFORE) ||
-        store_file_put (core->store, PEERS_FILE, bytes_of (content, len)) != STATUS_OK)
+    if (failpoint (FAILPOINT_PEERS_BEFORE))
         node_halt ("the list of known peers cannot be written: check the disk");
-    failpoint_pass (FAILPOINT_PEERS_AFTER);
+    file_writer_put (&core->files, PEERS_FILE, bytes_of (content, len), "the list of known peers");
 }
 
 static bool refuse_peers (const struct core *core, enum status status, struct node_error *error)
@@ -124,7 +123,9 @@ void peer_identity_bind (struct membership *membership, uint32_t node, const str
     }
     if (id_is_zero (&peer->uuid)) {
         peer->uuid = *uuid;
-        save_peers (membership); /* before anything it says counts */
+        save_peers (membership);
+        file_writer_wait (&core->files); /* before anything it says counts */
+        failpoint_pass (FAILPOINT_PEERS_AFTER);
         return;
     }
     bool impostor = !id_equal (&peer->uuid, uuid);

@@ -1,8 +1,8 @@
 /* The record of replaced nodes in this node: kept in files/map, taken from the system shard, acted on.
  *
  * It comes from the own replica of shard 0 (what that has applied is committed), or by asking its leader; never from gossip,
- * which only says that there is a newer one. A record under which this node has other replicas is first written down. Where it
- * has rows, the replicas are then made and dropped while the node runs (upkeep/settle.c); else the process starts again. */
+ * which only says that there is a newer one. A record is in force at once, but this node's replicas change only once it is written
+ * down. Where it has rows, they are then made and dropped while the node runs (upkeep/settle.c); else the process starts again. */
 #include <stdlib.h>
 
 #include "node/members/recovery.h"
@@ -168,13 +168,25 @@ bool placement_record_load (struct membership *membership, struct node_error *er
     return refuse_left (core, &file.placement, error) && shape_placed (membership, error);
 }
 
-enum status placement_record_save (struct core *core, const struct placement *record, bool founded, uint64_t made)
+static struct bytes encode_file (struct core *core, const struct placement *record, bool founded, uint64_t made)
 {
     struct placement_file file = {.founded = founded, .placement = *record, .has_made = record->has_rows, .made = made};
     size_t len;
     enum status status = codec_encode (&placement_file_type, &file, core->page, CORE_PAGE_BYTES_MAX, &len);
     maitre_assert (status == STATUS_OK);
-    return store_file_put (core->store, MAP_FILE, bytes_of (core->page, len));
+    return bytes_of (core->page, len);
+}
+
+enum status placement_record_save (struct core *core, const struct placement *record, bool founded, uint64_t made)
+{
+    return store_file_put (core->store, MAP_FILE, encode_file (core, record, founded, made));
+}
+
+static void queue_file (struct membership *membership, const struct placement *record, bool founded)
+{
+    struct core *core = membership->core;
+    const struct bytes content = encode_file (core, record, founded, membership->placement.made);
+    membership->placement.ticket = file_writer_put (&core->files, MAP_FILE, content, "the map of replicas");
 }
 
 /* A replica that waits to be filled: no members, no log. It cannot vote or campaign until its leader has made it a voter. */
@@ -311,9 +323,10 @@ void placement_record_take (struct membership *membership, struct bytes bytes)
     if (record.has_rows && !placement->record.has_rows)
         placement->made = made_so_far (core);
     struct node_error error;
-    if (placement_record_save (core, &record, placement->founded && !again, placement->made) != STATUS_OK ||
-        !shape_placed (membership, &error))
-        node_halt ("the map of replicas cannot be written: check the disk");
+    queue_file (membership, &record, placement->founded && !again);
+    shape_queue_placed (membership);
+    if (placement_recovers (&record) || record.recovery.number != placement->record.recovery.number)
+        file_writer_wait (&core->files); /* a recovery relies on what its survivors say they know */
     placement->on_disk = true;
     use (membership, &record);
     event_log (EVENT_LOG_INFO, "a newer map of replicas", event_log_u64 ("epoch", record.epoch),
@@ -342,8 +355,7 @@ void placement_record_settled (struct membership *membership)
     if (placement->made == placement->record.next_replica)
         return;
     placement->made = placement->record.next_replica;
-    if (placement_record_save (membership->core, &placement->record, true, placement->made) != STATUS_OK)
-        node_halt ("the map of replicas cannot be written: check the disk");
+    queue_file (membership, &placement->record, true);
 }
 
 /* ---- where it comes from */

@@ -68,9 +68,10 @@ static void keep_alone (struct core *core, bool is_changing)
     free (before);
     /* The configuration of a first node lists no other, however many have joined. */
     bool has_grown = status == STATUS_NOT_FOUND && core->config.node == 1 && roster_count (core) >= 3 && !is_changing;
-    if ((alone != was || has_grown) &&
-        store_file_put (core->store, STORE_ALONE_FILE, bytes_of ((const uint8_t *) "1", alone)) != STATUS_OK)
-        node_halt ("files of the data folder cannot be written: check the disk");
+    if (alone != was || has_grown)
+        file_writer_put (&core->files, STORE_ALONE_FILE, bytes_of ((const uint8_t *) "1", alone), "files/alone");
+    if (alone != was) /* it is read above */
+        file_writer_wait (&core->files);
 }
 
 /* Otherwise the first node, if it loses its data, would found a second cluster from a configuration that lists only itself. */

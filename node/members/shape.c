@@ -107,6 +107,14 @@ bool shape_pin (struct core *core, struct node_error *error)
     return node_fail (error, NODE_EXIT_RESOURCES, "%s", store_file_refused (core->store, SHAPE_FILE, &why));
 }
 
+static struct bytes write_placed (const struct node_config *config, char text[SHAPE_BYTES_MAX])
+{
+    struct bytes shape = write_shape (config, text);
+    memcpy (text + shape.len, PLACED_LINE, sizeof PLACED_LINE - 1);
+    shape.len += sizeof PLACED_LINE - 1;
+    return shape;
+}
+
 bool shape_placed (struct membership *membership, struct node_error *error)
 {
     struct core *core = membership->core;
@@ -114,10 +122,18 @@ bool shape_placed (struct membership *membership, struct node_error *error)
     struct store_error why;
     if (membership->placement.pinned)
         return true;
-    struct bytes shape = write_shape (&core->config, text);
-    memcpy (text + shape.len, PLACED_LINE, sizeof PLACED_LINE - 1);
-    shape.len += sizeof PLACED_LINE - 1;
-    membership->placement.pinned = store_file_put (core->store, SHAPE_FILE, shape) == STATUS_OK;
+    membership->placement.pinned =
+        store_file_put (core->store, SHAPE_FILE, write_placed (&core->config, text)) == STATUS_OK;
     return membership->placement.pinned ||
            node_fail (error, NODE_EXIT_RESOURCES, "%s", store_file_refused (core->store, SHAPE_FILE, &why));
+}
+
+void shape_queue_placed (struct membership *membership)
+{
+    struct core *core = membership->core;
+    char text[SHAPE_BYTES_MAX];
+    if (!membership->placement.pinned)
+        membership->placement.ticket =
+            file_writer_put (&core->files, SHAPE_FILE, write_placed (&core->config, text), "the cluster's shape");
+    membership->placement.pinned = true;
 }

@@ -24,9 +24,8 @@ static const char *own_address (const struct core *core)
 
 static void keep_address (struct membership *membership)
 {
-    enum status status =
-        store_file_put (membership->core->store, ADDRESS_FILE, bytes_text (own_address (membership->core)));
-    (void) status; /* the other two rules remain */
+    /* If it is lost, the other two rules remain. */
+    file_writer_note (&membership->core->files, ADDRESS_FILE, bytes_text (own_address (membership->core)));
     membership->twin.has_moved = false;
 }
 

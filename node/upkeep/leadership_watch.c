@@ -30,7 +30,7 @@ void leadership_watch_fill (const struct core *core, struct node_condition *cond
     health_rate_disk (core->recent_syncs_us, core->now_ms - core->synced_ms, pending_ms (core), condition);
     condition->latest_sync_ms = longer (last_ms, pending_ms (core));
     condition->round_trip_ms = links_round_trip_ms (core->links + 1, nodes);
-    condition->keys_number = core->keys_number;
+    condition->keys_number = core->kept_keys_number;
     condition->broken_links = condition->unreachable_node = 0;
     for (uint32_t node = nodes; node > 0; node--) {
         condition->broken_links += core->links[node].is_broken;

@@ -95,6 +95,15 @@ struct recounter {
     struct recount_job *job;
 };
 
+/* Replicas that are being dropped or made (settle.c). */
+enum settle_phase { SETTLE_IDLE, SETTLE_DROPPING, SETTLE_MAKING };
+struct settle {
+    enum settle_phase phase;
+    uint64_t batch; /* the count of synced batches at which that phase is over */
+    bool dropped_suspect;
+    uint64_t unopened[CORE_SHARDS]; /* by shard: the id of a replica that is only in the log, or 0 */
+};
+
 struct upkeep {
     struct core *core;
     struct calls *calls;
@@ -134,6 +143,7 @@ struct upkeep {
     struct self_check self_check;
 
     struct scrubber scrubber;
+    struct settle settle;
     uint32_t scrub_next;                    /* shard; shards + 1: the log */
     uint64_t scrub_begun_ms, scrub_over_ms; /* of this pass; end of the last whole one, 0: none yet */
     bool scrub_asked;                       /* its job is at the thread */

@@ -77,7 +77,8 @@ add_test(NAME sim_scale COMMAND maitred_sim_scale 9 groups)
 add_executable(maitred_sim_case cases/main.c)
 target_link_libraries(maitred_sim_case PRIVATE simulator)
 foreach(name slow_purge suspect_leaves corrupt_behind replaced_state system_outcome majority_lost slow_name
-    removed_named removed_moved corrupt_leader refill_interrupted slow_together)
+    removed_named removed_moved corrupt_leader refill_interrupted slow_together slow_members secret_power_cut
+    secret_spreads)
   add_test(NAME sim_case_${name} COMMAND maitred_sim_case ${name})
 endforeach()
 
@@ -133,5 +134,8 @@ add_test(NAME sim_recovery COMMAND maitred_sim --services --families 10000000000
 set_tests_properties(sim_recovery PROPERTIES TIMEOUT ${long_timeout} LABELS heavy COST 10)
 add_test(NAME sim_start COMMAND maitred_sim --services --families 80 --duration 500 --seed 1 --seeds 4 --once)
 set_tests_properties(sim_start PROPERTIES TIMEOUT ${long_timeout} LABELS heavy)
+# Members and keys change while disks are slow, and machines crash or lose power.
+add_test(NAME sim_changes COMMAND maitred_sim --services --families 420008b80 --duration 30000 --seed 1 --seeds 40 --once)
+set_tests_properties(sim_changes PROPERTIES TIMEOUT ${long_timeout} LABELS long)
 add_test(NAME sim_archive COMMAND maitred_sim --services --archive --seed 1 --seeds 30 --duration 20000 --once)
 set_tests_properties(sim_archive PROPERTIES TIMEOUT ${long_timeout} LABELS long)

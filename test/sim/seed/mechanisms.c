@@ -169,6 +169,21 @@ static uint64_t sum_of_terms (uint32_t booked)
     return sum;
 }
 
+/* Each node writes the record of keys several times, and the secret. */
+static void rotate_secret (struct sim_client *client, uint32_t shard, uint64_t sync_us)
+{
+    const struct change_keys_request request = {.word = KEY_WORD_RENEW_SECRET, .has_secret = true, .secret = 2};
+    const uint64_t until_us = simulation.now_us + 40 * sync_us;
+    if (sim_client_insist (client, METHOD_NUMBER_CLUSTER_CHANGE_KEYS, &request) == NULL)
+        sim_fail ("the secret cannot be rotated on slow disks: %s", client->answer.message);
+    FOR_EACH_NODE (node)
+        while (node->engine->membership.keyring.record.signs != request.secret) {
+            probe_require (client, PROBE_BOOKING, shard, fleet_any_node ()->number);
+            if (simulation.now_us > until_us)
+                sim_fail ("node %u does not sign with the new secret", node->number);
+        }
+}
+
 void mechanisms_slow_all_disks (struct sim_client *client, uint32_t shard, uint64_t sync_us)
 {
     const uint64_t terms = sum_of_terms (shard);
@@ -177,6 +192,8 @@ void mechanisms_slow_all_disks (struct sim_client *client, uint32_t shard, uint6
         fleet_disk (node)->sync_delay_us = sync_us - sim_below (sync_us / 10);
     client->deadline_ms = (uint32_t) (6 * sync_us / SIM_MS);
     for (int i = 0; i < BOOKINGS; i++) {
+        if (i == BOOKINGS / 2 && fleet.curve && fleet.nodes[1].engine->core.rules >= RULES_2)
+            rotate_secret (client, shard, sync_us);
         probe_require (client, PROBE_BOOKING, shard, fleet_any_node ()->number);
         if (sum_of_terms (shard) != terms)
             sim_fail ("a shard loses its leader when all disks become slow together");

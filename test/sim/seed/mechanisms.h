@@ -7,7 +7,8 @@
 /* Pre: the cluster is new, healthy and idle, has three voters for each shard or more, and probe_found has run. */
 void mechanisms_run (void);
 
-/* One of those checks. All disks suddenly need so long for a sync. Bookings must go on under the same leaders. */
+/* One of those checks. All disks suddenly need so long for a sync. Bookings must go on under the same leaders,
+ * also while the cluster's secret is rotated. */
 void mechanisms_slow_all_disks (struct sim_client *client, uint32_t shard, uint64_t sync_us);
 
 #endif

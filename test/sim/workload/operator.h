@@ -16,6 +16,7 @@ void operator_repair (struct sim_client *client);
 uint32_t operator_leader_of (uint32_t shard); /* any node, if it has none */
 
 /* ---- operator_members.c */
+bool operator_add_node (struct sim_client *client, uint32_t replaces); /* 0: an additional one */
 void operator_change_members (struct sim_client *client);
 void operator_replace_lost (struct sim_client *client, struct fleet_node *node);
 void operator_change_keys (struct sim_client *client);

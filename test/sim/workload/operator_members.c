@@ -50,7 +50,7 @@ static void install (uint32_t machine, const struct curve_keys *keys, const stru
     node_start_later (node);
 }
 
-static bool add_node (struct sim_client *client, uint32_t replaces)
+bool operator_add_node (struct sim_client *client, uint32_t replaces)
 {
     static uint32_t machine;
     struct id secret = sim_client_new_id (0);
@@ -114,7 +114,7 @@ void operator_change_members (struct sim_client *client)
         sim_client_insist (client, METHOD_NUMBER_CLUSTER_PAUSE_MOVES, &(struct pause_moves_request){0});
     else if (sim_has (SIM_MEMBERS) && sim_chance (2) && resize (client))
         sim_fault_count (SIM_MEMBERS);
-    else if (sim_has (SIM_ROSTER) && (sim_chance (2) ? add_node (client, 0) : remove_node (client)))
+    else if (sim_has (SIM_ROSTER) && (sim_chance (2) ? operator_add_node (client, 0) : remove_node (client)))
         sim_fault_count (SIM_ROSTER);
     fleet.changing = false;
 }
@@ -128,7 +128,7 @@ void operator_replace_lost (struct sim_client *client, struct fleet_node *node)
     if (placement_member_state (history_placement (), node->number) >= STANDING_LEAVING) {
         node->retired = placement_member_state (history_placement (), node->number) == STANDING_LEFT;
     } else if (sim_has (SIM_ROSTER) && sim_chance (2)) {
-        add_node (client, node->number);
+        operator_add_node (client, node->number);
     } else if (sim_client_insist (client, METHOD_NUMBER_CLUSTER_REPLACE_NODE,
                    &(struct replace_node_request){.node = node->number}) != NULL) {
         if (simulation.counts.nodes == 1) { /* as node/daemon/first_node.c decides */
