@@ -6,6 +6,8 @@
 #include "schemas/runtime/checksum.h"
 #include "node/calls/read_barrier.h"
 
+#define STARTING_PATIENCE_MS_MAX 3000
+
 enum status calls_open (struct calls *calls)
 {
     calls->callers_seed = (uint64_t) calls->core->random_state[0] << 32 | calls->core->random_state[1];
@@ -154,6 +156,12 @@ struct call *call_find (struct calls *calls, uint64_t token)
     if (call->source == CALL_FREE || call->generation != (uint32_t) (token >> 32))
         return NULL;
     return call;
+}
+
+uint64_t call_starting_patience_ms (const struct core *core)
+{
+    const uint64_t least_ms = core->config.election_timeout_ms / 2, grown_ms = (core->now_ms - core->started_ms) / 4;
+    return least_ms + (grown_ms < STARTING_PATIENCE_MS_MAX ? grown_ms : STARTING_PATIENCE_MS_MAX);
 }
 
 uint64_t call_remaining_ms (const struct core *core, const struct call *call)

@@ -165,7 +165,7 @@ struct calls {
     struct key_ids linkless_next; /* being collected over pages */
     uint64_t ended_checked_ms, ended_since_ms;
     bool ended_asked;
-    bool revoked_due, ended_due; /* a new data folder has never had that list: it is asked for without a pause */
+    bool revoked_due, ended_due; /* the node has not had that list since its start: it is asked for without a pause */
     uint32_t places_next;        /* list_where.h: the shard that is asked next; beyond the last: all have said yes */
     uint64_t places_due_ms;
     bool places_asked;
@@ -199,6 +199,8 @@ void calls_link_lost (struct calls *calls, uint32_t node);
  * say so itself. Their outcome is unknown; whoever sent them asks the new leader under the same request id. */
 void calls_moved (struct calls *calls);
 void calls_shard_lost (struct calls *calls, uint32_t shard); /* those that its replica here had */
+/* For a read that a starting node waits for. Its first answers are lost if the peer has not dialled back yet. */
+uint64_t call_starting_patience_ms (const struct core *core);
 uint64_t call_remaining_ms (const struct core *core, const struct call *call);
 
 /* fanout.c */

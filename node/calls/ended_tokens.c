@@ -67,7 +67,8 @@ void ended_tokens_poll (struct calls *calls)
     struct core *core = calls->core;
     if (calls->ended_asked || (!calls->ended_due && core->now_ms < calls->ended_checked_ms + POLL_MS))
         return;
-    struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_ENDED_TOKENS, TELL_MS, heard, calls);
+    const uint64_t patience_ms = calls->ended_due ? call_starting_patience_ms (core) : TELL_MS;
+    struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_ENDED_TOKENS, patience_ms, heard, calls);
     if (call == NULL)
         return;
     calls->ended_checked_ms = core->now_ms;

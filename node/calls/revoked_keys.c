@@ -117,7 +117,8 @@ void revoked_keys_poll (struct calls *calls)
     if (calls->revoked_asked || !due)
         return;
     /* The node asks as its cluster: only admins may see the list. */
-    struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_API_KEYS, POLL_MS, take_page, calls);
+    const uint64_t patience_ms = calls->revoked_due ? call_starting_patience_ms (core) : POLL_MS;
+    struct call *call = call_own (calls, METHOD_NUMBER_AUTH_LIST_API_KEYS, patience_ms, take_page, calls);
     if (call == NULL)
         return;
     calls->revoked_checked_ms = core->now_ms;

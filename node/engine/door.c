@@ -193,7 +193,7 @@ static bool authenticate (struct engine *engine, const struct front_request *req
 {
     struct identity_claims *claims = &engine->claims;
     *principal = (struct principal){.kind = PRINCIPAL_KIND_ANONYMOUS};
-    bool knows_tokens = new_folder_knows_tokens (&engine->membership);
+    bool knows_tokens = catch_up_knows_tokens (&engine->membership);
     if (!knows_tokens && !is_diagnostic (method)) { /* also without a token: a login would get one of an ended secret */
         *refusal = (struct route_answer){.status = STATUS_UNAVAILABLE,
             .reason = "NO_LEADER",

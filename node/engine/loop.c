@@ -73,7 +73,7 @@ static bool is_blocked (const struct replica *replica)
 static void note_ready (struct engine *engine)
 {
     struct core *core = &engine->core;
-    bool led = new_folder_knows_tokens (&engine->membership);
+    bool led = catch_up_knows_tokens (&engine->membership);
     for (uint32_t shard = 0; shard <= core->config.shards && led; shard++)
         led = replica_leader (core, shard) != 0 && !is_blocked (core->replicas[shard]);
     if (led)
@@ -129,6 +129,7 @@ static void slow_tick (struct engine *engine)
     placement_record_tick (membership);
     keyring_tick (membership);
     key_calls_tick (membership);
+    catch_up_tick (membership);
     new_folder_tick (membership);
     introduction_tick (membership);
     recovery_tick (membership);
@@ -276,6 +277,7 @@ enum node_exit engine_run (struct engine *engine)
     core->now_ms = core->now_us / 1000;
     engine->membership.suspended_ms = clock_suspended_ms ();
     failpoint_pass (FAILPOINT_START_RUN);
+    catch_up_begin (&engine->membership);
     gossip_driver_join (&engine->membership);
     event_log (EVENT_LOG_INFO, "node runs", event_log_text ("clients", front_endpoint (engine->front)),
         event_log_u64 ("replicas", core->replicas_count), event_log_text ("version", core->config.version));

@@ -218,20 +218,19 @@ static void take_confirmation (void *asker, struct call *call, const struct rout
     membership->keyring.confirmed = take_reply (membership, answer) || answer->status == STATUS_UNIMPLEMENTED;
 }
 
-bool keyring_confirm (struct membership *membership)
+void keyring_confirm (struct membership *membership)
 {
     const struct core *core = membership->core;
     struct keyring_state *state = &membership->keyring;
     uint32_t leader = replica_leader (core, 0);
     if (!core->config.curve || state->confirmed)
-        return true;
+        return;
     if (leader == core->config.node) {
         look_here (membership);
         state->confirmed = true;
     } else if (!state->confirming) {
         ask (membership, leader, take_confirmation, &state->confirming);
     }
-    return state->confirmed;
 }
 
 void keyring_answer (struct membership *membership, struct call *call, const struct keyring_request *request)

@@ -86,6 +86,12 @@ struct keyring_state {
     char listed[CLUSTER_NODES_MAX][CURVE_KEY_TEXT_LEN + 1];
 };
 
+/* The wait for the system shard after a start (catch_up.c). */
+struct catch_up {
+    uint64_t begun_ms;
+    uint64_t unreached_ms; /* when no majority of that shard was last in reach */
+};
+
 /* A data folder that has not been in contact with the system shard yet (new_folder.c). */
 struct new_folder {
     bool waiting;
@@ -149,6 +155,7 @@ struct membership {
     uint64_t heard[STORE_HEARD_MAX]; /* as of the start: the last turns that other folders told of their logs */
     struct placement_state placement;
     struct keyring_state keyring;
+    struct catch_up catch_up;
     struct new_folder new_folder;
     struct introducer introducer;
     bool in;               /* what this node has to say about joining is said */
@@ -282,8 +289,8 @@ void keyring_overlay (struct membership *membership);
 void keyring_overlay_nodes (struct cluster_nodes *nodes, const struct keyring *record, uint32_t own_node);
 /* An encoded record from another node: saved and put in force if it is newer. */
 void keyring_take (struct membership *membership, struct bytes bytes);
-/* True once the record has been compared with that of the system shard's leader; until then each call asks for it. */
-bool keyring_confirm (struct membership *membership);
+/* Asks the system shard's leader for its record, until keyring.confirmed is set. */
+void keyring_confirm (struct membership *membership);
 /* cluster.Keyring */
 void keyring_answer (struct membership *membership, struct call *call, const struct keyring_request *request);
 /* Sends a change to the system shard, in the name of the cluster. False: no room. */
@@ -314,8 +321,13 @@ void key_calls_tick (struct membership *membership);
  * revoked keys. It accepts no token until the system shard's leader has brought it up to date. */
 bool new_folder_load (struct membership *membership, struct node_error *error); /* before the incarnation is stored */
 void new_folder_tick (struct membership *membership);                           /* about ten times a second */
-/* False also while the node lacks the secret that signs. */
-bool new_folder_knows_tokens (const struct membership *membership);
+
+/* catch_up.c */
+void catch_up_begin (struct membership *membership); /* when the node begins to serve */
+void catch_up_tick (struct membership *membership);  /* about ten times a second */
+bool catch_up_is_over (const struct membership *membership);
+/* Whether the node may judge tokens. False also while it lacks the secret that signs. */
+bool catch_up_knows_tokens (const struct membership *membership);
 
 /* whereabouts.c */
 void whereabouts_tick (struct membership *membership); /* about ten times a second */

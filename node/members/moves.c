@@ -66,7 +66,7 @@ void moves_tick (struct membership *membership)
 static void write_time (uint64_t ms, char text[24])
 {
     if (ms < 120000)
-        snprintf (text, 24, "%u s", (unsigned) (ms / 1000));
+        snprintf (text, 24, "%u s", (unsigned) ((ms + 999) / 1000));
     else
         snprintf (text, 24, "%u min", (unsigned) (ms / 60000));
 }

@@ -20,23 +20,14 @@ bool new_folder_load (struct membership *membership, struct node_error *error)
     /* If the mark cannot be read, the cautious choice is to wait, but to take nobody's word for the members. */
     folder->accepts_introductions = status == STATUS_OK && len > 0;
     folder->waiting = folder->accepts_introductions || (status != STATUS_OK && status != STATUS_NOT_FOUND);
-    membership->calls->revoked_due = membership->calls->ended_due = folder->waiting;
     return true;
 }
 
 void new_folder_tick (struct membership *membership)
 {
-    const struct calls *calls = membership->calls;
-    /* The lists come first: a leader that has answered a read has applied every committed change of keys. */
-    if (!membership->new_folder.waiting || calls->revoked_due || calls->ended_due || !keyring_confirm (membership))
+    if (!membership->new_folder.waiting || !catch_up_is_over (membership))
         return;
     file_writer_note (&membership->core->files, MEMBERS_NEW_FILE, bytes_of (NULL, 0));
     membership->new_folder.waiting = false;
     introduction_stop_accepting (membership);
-}
-
-bool new_folder_knows_tokens (const struct membership *membership)
-{
-    return !membership->new_folder.waiting &&
-           identity_newest_secret (membership->calls->identity) >= membership->keyring.record.signs;
 }

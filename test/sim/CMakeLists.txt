@@ -74,11 +74,11 @@ add_executable(maitred_sim_scale scale/main.c)
 target_link_libraries(maitred_sim_scale PRIVATE simulator)
 add_test(NAME sim_scale COMMAND maitred_sim_scale 9 groups)
 
-add_executable(maitred_sim_case cases/main.c)
+add_executable(maitred_sim_case cases/main.c cases/slow_disks.c)
 target_link_libraries(maitred_sim_case PRIVATE simulator)
 foreach(name slow_purge suspect_leaves corrupt_behind replaced_state system_outcome majority_lost slow_name
     removed_named removed_moved corrupt_leader refill_interrupted slow_together slow_members secret_power_cut
-    secret_spreads)
+    secret_spreads revoked_restart)
   add_test(NAME sim_case_${name} COMMAND maitred_sim_case ${name})
 endforeach()
 

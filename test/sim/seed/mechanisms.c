@@ -223,6 +223,54 @@ static void require_hung_disk_to_be_left (struct sim_client *client, uint32_t sh
         fleet_disk (node)->sync_delay_us = 0;
 }
 
+static struct create_api_key_request new_api_key (void)
+{
+    return (struct create_api_key_request){
+        .key = sim_client_new_id (0), .name = BYTES_LITERAL ("key"), .roles = ROLE_ADMIN};
+}
+
+/* Returns how many nodes have refused the client's key. */
+static uint32_t try_revoked_key (struct sim_client *client)
+{
+    uint32_t refusals = 0;
+    FOR_EACH_NODE (node) {
+        const struct create_api_key_request request = new_api_key ();
+        if (node->engine == NULL)
+            continue;
+        if (sim_client_call (client, METHOD_NUMBER_AUTH_CREATE_API_KEY, &request, node->number, NULL) != NULL)
+            sim_fail ("after its start, node %u lets a revoked API key create another", node->number);
+        refusals += sim_client_refused (&client->answer, "TOKEN_REVOKED");
+    }
+    return refusals;
+}
+
+void mechanisms_revoke_and_restart (struct sim_client *client, uint64_t sync_us)
+{
+    const struct create_api_key_request made = new_api_key ();
+    if (sim_client_insist (client, METHOD_NUMBER_AUTH_CREATE_API_KEY, &made) == NULL ||
+        !sim_client_insist (
+            client, METHOD_NUMBER_AUTH_REVOKE_API_KEY, &(struct revoke_api_key_request){.key = made.key}))
+        sim_fail ("an API key cannot be made and revoked: %s", client->answer.message);
+    FOR_EACH_NODE (node) {
+        fleet_disk (node)->sync_delay_us = sync_us;
+        node->held_down = node->number > 1;
+        node_power_off (node);
+    }
+    os_sleep (fleet_stretch (5 * SIM_SECOND) + 30 * sync_us); /* the first node gives up waiting */
+    FOR_EACH_NODE (node)
+        if (node->held_down) {
+            node->held_down = false;
+            node_start_later (node);
+        }
+    const uint64_t until_us = simulation.now_us + fleet_stretch (RETURN_US) + 60 * sync_us;
+    for (client->api_key = &made.key; try_revoked_key (client) < fleet.nodes_count; os_sleep (10 * SIM_MS))
+        if (simulation.now_us > until_us)
+            sim_fail ("some node does not refuse a revoked API key: %s", client->answer.message);
+    client->api_key = NULL;
+    FOR_EACH_NODE (node)
+        fleet_disk (node)->sync_delay_us = 0;
+}
+
 /* The leader's entries reach nobody, and it learns of its successor while the calls still wait. */
 static void depose_during_calls (struct sim_client *client, uint32_t shard)
 {
@@ -263,6 +311,8 @@ static void check (struct sim_client *client)
         require_hung_disk_to_be_left (client, shard);
     else
         depose_during_calls (client, shard);
+    if (sim_chance (4))
+        mechanisms_revoke_and_restart (client, sim_chance (2) ? 0 : sim_below (300 * SIM_MS));
 }
 
 void mechanisms_run (void)

@@ -11,4 +11,8 @@ void mechanisms_run (void);
  * also while the cluster's secret is rotated. */
 void mechanisms_slow_all_disks (struct sim_client *client, uint32_t shard, uint64_t sync_us);
 
+/* Another. All machines lose power right after an API key is revoked, and return at different times. No node may let
+ * that key write to the system shard. */
+void mechanisms_revoke_and_restart (struct sim_client *client, uint64_t sync_us);
+
 #endif

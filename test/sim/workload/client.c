@@ -130,7 +130,8 @@ void *sim_client_decode (const struct method *method, struct bytes body)
 const void *sim_client_call (
     struct sim_client *self, uint32_t number, const void *request, uint32_t node, const struct id *request_id)
 {
-    const struct principal admin = sim_client_admin ();
+    struct principal admin = sim_client_admin ();
+    admin.id = self->api_key != NULL ? *self->api_key : admin.id;
     const struct method *method = method_by_number (number);
     struct id own_id = sim_client_new_id (0);
     struct maitre_call_options options =

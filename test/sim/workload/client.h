@@ -21,6 +21,7 @@ struct sim_client {
     void *value;
     uint32_t deadline_ms; /* of its blocking calls; 0: the usual one */
     bool is_patient;
+    const struct id *api_key; /* an administrator's, for its blocking calls; NULL: the usual one */
 };
 
 void sim_client_open (struct sim_client *self);
