@@ -154,6 +154,7 @@ enum status store_open (
         store->options.turn_bytes_max = 64 * 1024 * 1024;
     pthread_mutex_init (&store->lock, NULL);
     pthread_mutex_init (&store->sweeping, NULL);
+    pthread_mutex_init (&store->ingesting, NULL);
     enum status status = folder_open (&store->folder, dir, options, error);
     bool made = false;
     if (status == STATUS_OK)
@@ -192,6 +193,7 @@ void store_close (struct store **store_at)
     state_deleted_close (store);
     pthread_mutex_destroy (&store->lock);
     pthread_mutex_destroy (&store->sweeping);
+    pthread_mutex_destroy (&store->ingesting);
     free (store->turn_bytes);
     store_hole_forget (store);
     free (store->log_dir);
@@ -268,16 +270,24 @@ enum status store_disk_free (const struct store *store, uint64_t *free_bytes, ui
     return STATUS_OK;
 }
 
-uint64_t store_held_bytes (const struct store *store)
+uint64_t store_held_bytes (struct store *store)
 {
-    uint64_t bytes = 0;
-    int unknown = rocksdb_property_int (store->state.db, "rocksdb.live-sst-files-size", &bytes);
-    return unknown != 0 ? 0 : bytes;
+    if (pthread_mutex_trylock (&store->ingesting) == 0) {
+        uint64_t bytes = 0;
+        int unknown = rocksdb_property_int (store->state.db, "rocksdb.live-sst-files-size", &bytes);
+        store->held_bytes = unknown != 0 ? 0 : bytes;
+        pthread_mutex_unlock (&store->ingesting);
+    }
+    return store->held_bytes;
 }
 
 void store_stats (struct store *store, struct store_stats *stats)
 {
-    int level0 = database_level0_files (&store->state);
+    if (pthread_mutex_trylock (&store->ingesting) == 0) {
+        store->level0_files = (uint64_t) database_level0_files (&store->state);
+        pthread_mutex_unlock (&store->ingesting);
+    }
+    const int level0 = (int) store->level0_files;
     pthread_mutex_lock (&store->lock);
     *stats = store->stats;
     stats->turn_last = store->turn_last;

@@ -458,6 +458,7 @@ enum status store_verify (const char *dir, const struct store_verify_visitor *vi
     struct verify verify = {.visitor = visitor, .totals = totals, .store = store};
     pthread_mutex_init (&store->lock, NULL);
     pthread_mutex_init (&store->sweeping, NULL);
+    pthread_mutex_init (&store->ingesting, NULL);
     enum status status = folder_inspect (&store->folder, dir, error);
     bool interrupted = small_file_exists (dir, "log-old") && !small_file_exists (dir, "log");
     store->log_dir = small_file_path (dir, interrupted ? "log-old" : "log");

@@ -78,7 +78,7 @@ add_executable(maitred_sim_case cases/main.c cases/slow_disks.c)
 target_link_libraries(maitred_sim_case PRIVATE simulator)
 foreach(name slow_purge suspect_leaves corrupt_behind replaced_state system_outcome majority_lost slow_name
     removed_named removed_moved corrupt_leader refill_interrupted slow_together slow_members secret_power_cut
-    secret_spreads revoked_restart)
+    secret_spreads revoked_restart slow_write_back)
   add_test(NAME sim_case_${name} COMMAND maitred_sim_case ${name})
 endforeach()
 

@@ -135,7 +135,7 @@ WARN_UNUSED enum status store_incarnation_set (struct store *store, uint64_t inc
 WARN_UNUSED enum status store_disk_free (const struct store *store, uint64_t *free_bytes, uint64_t *total_bytes);
 
 /* The size of the state's files, with old rows that compaction has not removed yet. Any thread. */
-uint64_t store_held_bytes (const struct store *store);
+uint64_t store_held_bytes (struct store *store);
 
 /* The last turns that the folders of other nodes told of their logs, by node; 0: none. Kept without a sync, so a loss of power may
  * take the newest back; the count must be the same. One thread at a time. get: false, and zeros, where there is nothing. */

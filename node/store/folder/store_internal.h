@@ -75,6 +75,10 @@ struct store {
     struct database log, state;
     pthread_mutex_t lock;
     pthread_mutex_t sweeping; /* no import begins while a sweep looks for garbage */
+    /* RocksDB holds its mutex over a sync while it ingests a file, and needs that mutex to tell a property. So during an
+     * ingest, the last figures stand. */
+    pthread_mutex_t ingesting;
+    _Atomic uint64_t level0_files, held_bytes;
     struct registry registry;
     struct state_deleted *deleted; /* NULL while no state database is open */
     bool recovered;

@@ -138,10 +138,12 @@ enum status sst_ingest (struct sst *sst, struct store_error *error)
     char *failed = NULL;
     rocksdb_ingestexternalfileoptions_t *options = rocksdb_ingestexternalfileoptions_create ();
     rocksdb_ingestexternalfileoptions_set_move_files (options, 1);
+    pthread_mutex_lock (&store->ingesting);
     if (failpoint (FAILPOINT_STATE_INGEST_BEFORE))
         failed = failpoint_text (FAILPOINT_STATE_INGEST_BEFORE);
     else
         rocksdb_ingest_external_file (store->state.db, (const char *const *) sst->paths, sst->count, options, &failed);
+    pthread_mutex_unlock (&store->ingesting);
     failpoint_pass (FAILPOINT_STATE_INGEST_AFTER);
     rocksdb_ingestexternalfileoptions_destroy (options);
     if (failed != NULL)

@@ -14,6 +14,7 @@ void await_health (void);
 /* ---- slow_disks.c */
 void slow_purge (void);
 void slow_together (void);
+void slow_write_back (void);
 void slow_members (void);
 void secret_power_cut (void);
 void secret_spreads (void);

@@ -436,7 +436,7 @@ int main (int argc, char **argv)
         {"slow_name", slow_name}, {"removed_named", removed_named}, {"removed_moved", removed_moved},
         {"corrupt_leader", corrupt_leader}, {"refill_interrupted", refill_interrupted},
         {"slow_together", slow_together}, {"slow_members", slow_members}, {"secret_power_cut", secret_power_cut},
-        {"secret_spreads", secret_spreads}, {"revoked_restart", revoked_restart}};
+        {"secret_spreads", secret_spreads}, {"revoked_restart", revoked_restart}, {"slow_write_back", slow_write_back}};
     for (size_t i = 0; argc > 1 && i < sizeof cases / sizeof *cases; i++) {
         if (strcmp (argv[1], cases[i].name) != 0)
             continue;

@@ -116,6 +116,17 @@ void slow_members (void)
     operator_run (change_members_slowly);
 }
 
+/* ---- the state is written back again and again while all disks are slow */
+
+void slow_write_back (void)
+{
+    fleet.limits.flush_ms = 500;
+    found (3, 3);
+    operator_run (probe_found);
+    os_thread_new (fleet.clients, watch_slow_nodes, NULL);
+    operator_run (slow_all_disks);
+}
+
 /* ---- all machines lose power during a rotation of the secret, while their disks are slow */
 
 static void *renew_secret (void *unused)

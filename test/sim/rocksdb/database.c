@@ -202,7 +202,10 @@ SIMULATED (void, rocksdb_ingest_external_file, rocksdb_t *db, const char *const 
     const rocksdb_ingestexternalfileoptions_t *options UNUSED, char **error)
 {
     char path[2 * DISK_PATH_SIZE];
-    if (!begin_change (db, error))
+    os_lock (&db->mutex);
+    const bool has_begun = begin_change (db, error);
+    os_unlock (&db->mutex);
+    if (!has_begun)
         return;
     flush (db);
     for (size_t i = 0; i < count; i++) {

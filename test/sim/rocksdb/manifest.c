@@ -136,12 +136,16 @@ SIMULATED (char *, rocksdb_property_value, rocksdb_t *db, const char *name)
 {
     char text[24];
     maitre_assert (strcmp (name, "rocksdb.num-files-at-level0") == 0);
+    os_lock (&db->mutex);
+    os_unlock (&db->mutex);
     return sim_copy (text, (size_t) snprintf (text, sizeof text, "%zu", db->view.count - 1));
 }
 
 SIMULATED (int, rocksdb_property_int, rocksdb_t *db, const char *name, uint64_t *value)
 {
     maitre_assert (strcmp (name, "rocksdb.live-sst-files-size") == 0);
+    os_lock (&db->mutex);
+    os_unlock (&db->mutex);
     *value = 0;
     for (size_t i = 1; i < db->view.count; i++)
         *value += db->view.runs[i]->bytes;

@@ -81,6 +81,7 @@ struct rocksdb_t {
     char dir[DISK_PATH_SIZE];
     struct view view;
     void *writing; /* a mutex */
+    void *mutex;   /* RocksDB's own: an ingest holds it over a sync, and a property needs it */
     struct inode *wal;
     struct os_descriptor *wal_descriptor; /* NULL: the database is read-only */
     size_t wal_offset;
