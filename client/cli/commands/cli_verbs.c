@@ -34,7 +34,7 @@ const struct verb verbs[] = {
         "maitre auth user alice"},
     {"auth", "users", METHOD_NUMBER_AUTH_LIST_USERS, "text", NULL, "list or search accounts (operators)",
         "maitre auth users alice --role staff"},
-    {"auth", "lock", METHOD_NUMBER_AUTH_LOCK, "login", NULL, "lock an account immediately, or --unlock it (admins)",
+    {"auth", "lock", METHOD_NUMBER_AUTH_LOCK, "login", NULL, "lock an account, or --unlock it (admins)",
         "maitre auth lock alice"},
     {"auth", "reset-password", METHOD_NUMBER_AUTH_RESET_PASSWORD, "login", NULL,
         "set another user's password and end their sessions (admins)",
