@@ -130,8 +130,6 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
     call->state = CALL_SENT;
     client_call_move (call, &node->calls);
     uint64_t attempt_us = (uint64_t) client->attempt_ms * 1000 * (is_slow (call) ? SLOW_ATTEMPT_FACTOR : 1);
-    if (call->method != NULL && call->method->number == METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN)
-        attempt_us = call->deadline_us - call->started_us; /* it waits for a write-back, and a repeat for the next */
     for (uint32_t i = 0; i < call->timeouts && attempt_us < call->deadline_us - call->started_us; i++)
         attempt_us *= 2;
     client_timer_set (client, call, min_u64 (now_us + attempt_us + call->wait_us, call->deadline_us));

@@ -29,6 +29,7 @@ struct save {
     const struct cli *cli;
     const struct save_options *options;
     struct maitre *client;
+    struct maitre *patient; /* opens images: that waits for a write-back, and a repeat would wait for the next one */
     const char *dir;
     struct backup_writer *writer;
     struct backup_error error; /* of the writer */
@@ -113,7 +114,7 @@ enum step { STEP_DONE, STEP_AGAIN, STEP_FAILED };
 /* What another node, or a moment later, may answer otherwise. */
 static enum step failed (struct save *save, bool reading, int *code)
 {
-    const struct maitre_error *error = maitre_error (save->client);
+    const struct maitre_error *error = maitre_error (reading ? save->client : save->patient);
     snprintf (save->why_text, sizeof save->why_text, "%s: %s", error->reason, error->message);
     switch (error->status) {
     case MAITRE_PERMISSION_DENIED:
@@ -163,7 +164,7 @@ static enum step open_image (struct save *save, uint32_t shard, int *code)
     options.deadline_ms = (uint32_t) (half_ms < CALL_MS ? CALL_MS : half_ms < OPEN_MS_MAX ? half_ms : OPEN_MS_MAX);
     options.attempts_max = 1;
     options.node = leader;
-    if (cli_ask (save->client, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &request, &options, (void **) &reply) != MAITRE_OK)
+    if (cli_ask (save->patient, METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN, &request, &options, (void **) &reply) != MAITRE_OK)
         return failed (save, false, code);
     bool same = id_equal (&reply->cluster, &save->cluster) && reply->shard_count == save->shard_count;
     *image = (struct backup_image){
@@ -376,7 +377,12 @@ int snapshot_save (const struct cli *cli, const char *dir, const struct save_opt
     save.client = cli_client (cli, 4, &code);
     if (save.client == NULL)
         return code;
-    code = run (&save);
+    struct cli patient = *cli;
+    patient.attempt_ms = OPEN_MS_MAX;
+    save.patient = cli_client (&patient, 4, &code);
+    if (save.patient != NULL)
+        code = run (&save);
+    maitre_destroy (&save.patient);
     maitre_destroy (&save.client);
     sodium_memzero (save.webhook_key, sizeof save.webhook_key);
     return code;

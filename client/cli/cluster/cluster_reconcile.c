@@ -21,7 +21,7 @@
 struct reconcile {
     struct cli *cli;
     struct maitre *client;
-    struct maitre *patient; /* for a comparison or a recount, whose one attempt takes as long as the shard is large */
+    struct maitre *patient; /* for calls whose one attempt takes longer with a large shard or a slow disk */
     struct maitre *last;    /* the one of the two that made the last call */
     struct id save;
     uint32_t shard_count, node; /* node: that holds the image */
@@ -65,7 +65,8 @@ static enum maitre_status ask (
     options.deadline_ms = deadline_ms;
     options.node = node;
     options.attempts_max = node != 0;
-    bool is_slow = method == METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT || method == METHOD_NUMBER_CLUSTER_COMPARE;
+    bool is_slow = method == METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN || method == METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT ||
+                   method == METHOD_NUMBER_CLUSTER_COMPARE;
     all->last = is_slow ? all->patient : all->client;
     return cli_ask (all->last, method, request, &options, reply);
 }
