@@ -11,15 +11,22 @@
 #define PURGED_FILE "purged"
 #define HOURS 168 /* in the default period; the waits below shrink with a shorter one */
 
-static bool is_due (const struct core *core)
+/* 0: never. */
+static uint64_t read_last_ms (const struct core *core)
 {
     uint8_t *content;
     size_t len;
     if (store_file_get (core->store, PURGED_FILE, &content, &len) != STATUS_OK)
-        return true;
-    uint64_t last_ms = len == sizeof last_ms ? bytes_get_u64 (content) : 0, now_ms = clock_wall_ms ();
+        return 0;
+    uint64_t last_ms = len == sizeof last_ms ? bytes_get_u64 (content) : 0;
     free (content);
-    return now_ms < last_ms || now_ms - last_ms >= core->config.limits.purge_ms;
+    return last_ms;
+}
+
+static bool is_due (const struct upkeep *upkeep)
+{
+    uint64_t last_ms = upkeep->purge.last_wall_ms, now_ms = clock_wall_ms ();
+    return last_ms == 0 || now_ms < last_ms || now_ms - last_ms >= upkeep->core->config.limits.purge_ms;
 }
 
 void purge_tick (struct upkeep *upkeep)
@@ -28,17 +35,20 @@ void purge_tick (struct upkeep *upkeep)
     struct purge *purge = &upkeep->purge;
     struct store_log_usage usage;
     uint64_t hour_ms = core->config.limits.purge_ms / HOURS;
-    if (purge->check_ms == 0) /* not during a start, and not on all nodes at once */
+    if (purge->check_ms == 0) { /* not during a start, and not on all nodes at once */
         purge->check_ms = core->now_ms + hour_ms * (1 + core->config.node % 3);
+        purge->last_wall_ms = read_last_ms (core);
+    }
     if (upkeep->mending != MEND_NONE || upkeep->log_damaged)
         purge->step = PURGE_IDLE;
     if (core->now_ms < purge->check_ms || core->draining || core->disk_full)
         return;
     purge->check_ms = core->now_ms + hour_ms / 60;
     store_log_usage (core->store, &usage);
-    if (purge->step == PURGE_IDLE && is_due (core))
+    if (purge->step == PURGE_IDLE && is_due (upkeep))
         *purge = (struct purge){.step = PURGE_CUTTING,
             .check_ms = purge->check_ms,
+            .last_wall_ms = purge->last_wall_ms,
             .begun_wall_ms = clock_wall_ms (),
             .turn = usage.turn_last};
     if (purge->step != PURGE_CUTTING)
@@ -65,10 +75,8 @@ bool purge_next_job (struct upkeep *upkeep)
     }
     purge->step = PURGE_IDLE;
     bytes_put_u64 (begun, purge->begun_wall_ms);
-    /* A sync would stop the reactor, and an idle node does not know how slow its disk is. A lost file repeats the purge. */
-    if (store_file_replace (core->store, PURGED_FILE, bytes_of (begun, sizeof begun), false) == STATUS_OK)
-        event_log (EVENT_LOG_INFO, "erased data is purged from the files");
-    else
-        event_log (EVENT_LOG_WARN, "the time of the purge could not be stored, so it is repeated; check the disk");
+    purge->last_wall_ms = purge->begun_wall_ms;
+    file_writer_note (&core->files, PURGED_FILE, bytes_of (begun, sizeof begun));
+    event_log (EVENT_LOG_INFO, "erased data is purged from the files");
     return false;
 }

@@ -55,9 +55,10 @@ struct purge {
     enum { PURGE_IDLE = 0, PURGE_CUTTING, PURGE_REWRITING } step;
     uint64_t check_ms; /* when to look next; 0: the node has just started */
     uint64_t begun_wall_ms;
-    uint64_t turn; /* the log's last one when it began */
-    uint32_t next; /* the shard to rewrite; shards + 1: the log */
-    bool overdue;  /* the log no longer waits for the archiver */
+    uint64_t last_wall_ms; /* when the last complete purge began; 0: never */
+    uint64_t turn;         /* the log's last one when it began */
+    uint32_t next;         /* the shard to rewrite; shards + 1: the log */
+    bool overdue;          /* the log no longer waits for the archiver */
 };
 
 /* ---- images given away for backups (backup_images.c) */

@@ -96,28 +96,23 @@ static bool write_all (int fd, struct bytes content)
     return true;
 }
 
-static enum status replace (const char *dir, const char *beside, const char *path, struct bytes content, bool syncs)
+static enum status replace (const char *dir, const char *beside, const char *path, struct bytes content)
 {
     int fd = open (beside, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (fd < 0)
         return STATUS_INTERNAL;
     bool written = !failpoint (FAILPOINT_FILE_WRITE_BEFORE) && write_all (fd, content) &&
-                   !failpoint (FAILPOINT_FILE_SYNC_BEFORE) && (!syncs || fsync (fd) == 0);
+                   !failpoint (FAILPOINT_FILE_SYNC_BEFORE) && fsync (fd) == 0;
     written = close (fd) == 0 && written;
     if (!written || failpoint (FAILPOINT_FILE_RENAME_BEFORE) || rename (beside, path) != 0) {
         unlink (beside);
         return STATUS_INTERNAL;
     }
     failpoint_pass (FAILPOINT_FILE_RENAME_AFTER);
-    return syncs ? small_file_sync_dir (dir) : STATUS_OK;
+    return small_file_sync_dir (dir);
 }
 
 enum status small_file_write (const char *dir, const char *name, struct bytes content)
-{
-    return small_file_replace (dir, name, content, true);
-}
-
-enum status small_file_replace (const char *dir, const char *name, struct bytes content, bool syncs)
 {
     char *path = small_file_path (dir, name);
     size_t size = strlen (dir) + strlen (name) + sizeof "/.new";
@@ -125,7 +120,7 @@ enum status small_file_replace (const char *dir, const char *name, struct bytes 
     enum status status = STATUS_RESOURCE_EXHAUSTED;
     if (path != NULL && beside != NULL) {
         snprintf (beside, size, "%s/%s.new", dir, name);
-        status = replace (dir, beside, path, content, syncs);
+        status = replace (dir, beside, path, content);
     }
     free (path);
     free (beside);

@@ -10,7 +10,6 @@
 /* Replaces dir/name. INTERNAL when the file system refuses at any step, RESOURCE_EXHAUSTED without memory; the old content
  * then stays. */
 WARN_UNUSED enum status small_file_write (const char *dir, const char *name, struct bytes content);
-WARN_UNUSED enum status small_file_replace (const char *dir, const char *name, struct bytes content, bool syncs);
 
 /* Allocates *data (free it; a NUL follows the content). NOT_FOUND; DATA_LOSS when it is over size_max; INTERNAL;
  * RESOURCE_EXHAUSTED. */

@@ -113,8 +113,6 @@ WARN_UNUSED enum status store_suspect_clear (struct store *store);
  * bad name or over 1 MiB, INTERNAL when the disk refuses (the old content stays). get: allocates *data (free it);
  * NOT_FOUND, DATA_LOSS when the checksum is wrong, INTERNAL. */
 WARN_UNUSED enum status store_file_put (struct store *store, const char *name, struct bytes content);
-/* Unless it `syncs`, a power failure can leave the file old or corrupt. */
-WARN_UNUSED enum status store_file_replace (struct store *store, const char *name, struct bytes content, bool syncs);
 /* If it exists, it overrides store_options.state_from_others. Not empty: the cluster shrank to this node. Empty: it has
  * grown, and its shards have further replicas. */
 #define STORE_ALONE_FILE "alone"

@@ -13,11 +13,6 @@ static bool name_good (const char *name)
 
 enum status store_file_put (struct store *store, const char *name, struct bytes content)
 {
-    return store_file_replace (store, name, content, true);
-}
-
-enum status store_file_replace (struct store *store, const char *name, struct bytes content, bool syncs)
-{
     if (!name_good (name) || content.len > STORE_FILE_BYTES_MAX)
         return STATUS_INVALID_ARGUMENT;
     uint8_t *sealed = malloc (content.len + 8);
@@ -26,7 +21,7 @@ enum status store_file_replace (struct store *store, const char *name, struct by
     bytes_put_u64 (sealed, checksum64 (checksum64 (0, bytes_text (name)), content));
     if (content.len > 0)
         memcpy (sealed + 8, content.data, content.len);
-    enum status status = small_file_replace (store->files_dir, name, bytes_of (sealed, content.len + 8), syncs);
+    enum status status = small_file_write (store->files_dir, name, bytes_of (sealed, content.len + 8));
     free (sealed);
     return status;
 }
