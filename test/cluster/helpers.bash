@@ -344,3 +344,16 @@ packages_make() (
 typing() {
   SHELL=$BASH script -qec "stty cols 80; $(printf '%q ' "$BIN/maitre" --timeout 30000 "${@:2}")" /dev/null <<<"$1"
 }
+
+# manifest_data_at FILE PERCENT: the first offset from there on that is in a record's data. RocksDB may read a record with
+# a damaged header as a torn end, and then opens an older version; test_store_damage.c checks what follows from that.
+manifest_data_at() {
+  PERCENT=$2 perl -0777 -ne '
+    my ($wanted, $data, $end) = (int (length ($_) * $ENV{PERCENT} / 100), 0, 0);
+    while ($end <= $wanted) {
+      $end += -$end % 32768 if -$end % 32768 < 7;
+      $data = $end + 7;
+      $end = $data + unpack ("v", substr ($_, $end + 4, 2));
+    }
+    print $wanted > $data ? $wanted : $data' <"$1"
+}

@@ -27,11 +27,11 @@ setup() {
 }
 
 # flip FILE [PART-IN-100]: one bit.
-flip() {
-  local at byte
-  at=$(($(data_bytes "$1") * ${2:-50} / 100))
-  byte=$(od -An -tu1 -j "$at" -N 1 "$1" | tr -d ' ')
-  printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$at" conv=notrunc status=none
+flip() { flip_at "$1" $(($(data_bytes "$1") * ${2:-50} / 100)); }
+flip_at() {
+  local byte
+  byte=$(od -An -tu1 -j "$2" -N 1 "$1" | tr -d ' ')
+  printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$2" conv=notrunc status=none
 }
 largest() { find "$1" -name "$2" -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
 sums() { (cd "$COPY" && find . -type f -exec md5sum {} + | sort); }
@@ -90,10 +90,12 @@ finds() {
   flip "$(largest "$COPY/log" '*.log')" 40
   finds 1 mended 'log/*.log'
   rm -rf "$COPY" && cp -a "$FOLDER" "$COPY"
-  flip "$(largest "$COPY/state" 'MANIFEST-*')" 30
+  manifest=$(largest "$COPY/state" 'MANIFEST-*')
+  flip_at "$manifest" "$(manifest_data_at "$manifest" 30)"
   finds 1 mended 'state/'
   rm -rf "$COPY" && cp -a "$FOLDER" "$COPY"
-  flip "$(largest "$COPY/log" 'MANIFEST-*')" 30
+  manifest=$(largest "$COPY/log" 'MANIFEST-*')
+  flip_at "$manifest" "$(manifest_data_at "$manifest" 30)"
   finds 1 mended 'log/'
   rm -rf "$COPY" && cp -a "$FOLDER" "$COPY"
   rm "$COPY/log/CURRENT"

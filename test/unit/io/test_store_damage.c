@@ -336,35 +336,37 @@ static void test_store_damage__rot_in_the_logs_files_is_never_silent (void **sta
     fixture_remove (dir);
 }
 
+static const char *find_manifest (const char *dir, const char *sub, char path[FIXTURE_PATH_MAX * 2])
+{
+    char *folder_path = fixture_join (dir, sub);
+    DIR *folder = opendir (folder_path);
+    struct dirent *item;
+    path[0] = 0;
+    while ((item = readdir (folder)) != NULL) {
+        if (strncmp (item->d_name, "MANIFEST-", 9) == 0)
+            snprintf (path, FIXTURE_PATH_MAX * 2, "%s/%.60s", folder_path, item->d_name);
+    }
+    closedir (folder);
+    free (folder_path);
+    return path;
+}
+
 static void flip_manifest (const char *image, const char *dir, const char *sub)
 {
     struct fixture_recovered recovered = {0};
-    char *folder_path = fixture_join (image, sub), name[64] = "";
-    DIR *folder = opendir (folder_path);
-    struct dirent *item;
-    while ((item = readdir (folder)) != NULL) {
-        if (strncmp (item->d_name, "MANIFEST-", 9) == 0)
-            snprintf (name, sizeof name, "%.60s", item->d_name);
-    }
-    closedir (folder);
-    char *source = fixture_join (folder_path, name);
+    char path[FIXTURE_PATH_MAX * 2];
     struct stat stat_buffer;
-    assert_int_equal (stat (source, &stat_buffer), 0);
+    assert_int_equal (stat (find_manifest (image, sub, path), &stat_buffer), 0);
     for (size_t offset = 0; offset < (size_t) stat_buffer.st_size; offset += 9) {
         struct store_error error = {0};
         bool suspect = false;
         fixture_remove_tree (dir);
         fixture_copy_tree (image, dir);
-        char *copy_folder = fixture_join (dir, sub), *copy = fixture_join (copy_folder, name);
-        fixture_flip_bit (copy, offset, offset % 8);
+        fixture_flip_bit (find_manifest (dir, sub, path), offset, offset % 8);
         enum status status = fixture_try (dir, &recovered, &suspect, &error);
         if (status == STATUS_OK && !suspect)
             assert_entries (&recovered, TURNS * ENTRIES_A_TURN);
-        free (copy_folder);
-        free (copy);
     }
-    free (folder_path);
-    free (source);
     fixture_recovered_close (&recovered);
 }
 
@@ -380,6 +382,89 @@ static void test_store_damage__rot_in_a_manifest_is_never_silent (void **state)
     fixture_copy_tree (dir, image);
     flip_manifest (image, dir, "log");
     flip_manifest (image, dir, "state");
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
+#define WRITE_BACKS 4
+#define CUT 2
+
+/* Write-back N has applied entry N and stores the row N. */
+static void make_written_back (const char *dir)
+{
+    struct fixture_recovered recovered = {0};
+    struct store_error error = {0};
+    struct store *store = fixture_open (dir, &recovered);
+    struct store_turn *turn = store_turn_new (store);
+    fixture_found (turn, 1, 7);
+    fixture_append (turn, 1, 7, 1, WRITE_BACKS, 1);
+    fixture_commit (turn);
+    for (uint8_t index = 1; index <= WRITE_BACKS; index++) {
+        struct store_batch *batch = store_batch_new (1, 7, 0, index, 1);
+        assert_int_equal (store_batch_put (batch, bytes_of (&index, 1), BYTES_LITERAL ("row")), STATUS_OK);
+        assert_int_equal (store_state_write (store, &batch, 1, &error), STATUS_OK);
+        store_batch_destroy (&batch);
+    }
+    assert_int_equal (store_turn_compact (turn, 1, 7, CUT, 1, BYTES_LITERAL ("c")), STATUS_OK);
+    fixture_commit (turn);
+    store_turn_destroy (&turn);
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+}
+
+static enum status get_row (struct store *store, uint8_t key)
+{
+    uint8_t *value = NULL;
+    size_t len;
+    enum status status = store_state_get (store, 1, 7, 0, bytes_of (&key, 1), &value, &len);
+    free (value);
+    return status;
+}
+
+/* RocksDB may read a record with a damaged length or type as a torn end, and open an older state without an error. */
+static void test_store_damage__a_state_that_a_manifest_rolls_back_is_replayed_or_reported (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX], image[FIXTURE_PATH_MAX], manifest[FIXTURE_PATH_MAX * 2];
+    struct fixture_recovered recovered = {0};
+    size_t replayed = 0, reported = 0;
+    fixture_dir (dir);
+    make_written_back (dir);
+    snprintf (image, FIXTURE_PATH_MAX, "%s", dir);
+    strcpy (strrchr (image, '/'), "/image");
+    fixture_copy_tree (dir, image);
+    FILE *file = fopen (find_manifest (image, "state", manifest), "rb");
+    assert_non_null (file);
+    uint8_t header[7]; /* checksum, length, type */
+    while (fread (header, sizeof header, 1, file) == 1) {
+        const size_t end = (size_t) ftell (file);
+        for (size_t offset = end - 3; offset < end; offset++) {
+            fixture_remove_tree (dir);
+            fixture_copy_tree (image, dir);
+            char copy[FIXTURE_PATH_MAX * 2];
+            fixture_flip_bit (find_manifest (dir, "state", copy), offset, 2);
+            struct store_error error = {0};
+            bool suspect = false;
+            if (fixture_try (dir, &recovered, &suspect, &error) != STATUS_OK)
+                continue;
+            const uint64_t applied = recovered.replicas[0].applied_index;
+            if (applied < CUT) {
+                assert_true (recovered.damage[0] != 0);
+                reported += applied > 0;
+                continue;
+            }
+            assert_int_equal (recovered.replicas[0].last_index, WRITE_BACKS);
+            assert_true (recovered.entries_count >= WRITE_BACKS - applied);
+            replayed += applied < WRITE_BACKS;
+            struct store *store = fixture_open (dir, &recovered);
+            for (uint8_t index = 1; index <= WRITE_BACKS; index++)
+                assert_int_equal (get_row (store, index), index <= applied ? STATUS_OK : STATUS_NOT_FOUND);
+            store_close (&store);
+        }
+        assert_int_equal (fseek (file, header[4] | header[5] << 8, SEEK_CUR), 0);
+    }
+    fclose (file);
+    assert_true (replayed > 0 && reported > 0);
     fixture_recovered_close (&recovered);
     fixture_remove (dir);
 }
@@ -444,6 +529,7 @@ int main (int argc, char **argv)
         cmocka_unit_test (test_store_damage__a_turn_cut_out_whole_is_missed),
         cmocka_unit_test (test_store_damage__rot_in_the_logs_files_is_never_silent),
         cmocka_unit_test (test_store_damage__rot_in_a_manifest_is_never_silent),
+        cmocka_unit_test (test_store_damage__a_state_that_a_manifest_rolls_back_is_replayed_or_reported),
         cmocka_unit_test (test_store_damage__state_behind_the_cut_or_past_the_end_is_reported),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
