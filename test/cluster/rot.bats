@@ -82,7 +82,7 @@ breaks() {
 sorted() { find "$CLUSTER/data-2/log" -name '*.sst' -size +1 -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
 flip_sorted() { flip "$(sorted)" $(($(stat -c %s "$(sorted)") / 3)); }
 cut_sorted() { truncate -s $(($(stat -c %s "$(sorted)") / 2)) "$(sorted)"; }
-flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do flip "$file" $(($(stat -c %s "$file") / 2)); done; }
+flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do flip "$file" "$(manifest_data_at "$file" 50)"; done; }
 
 @test "a bit in the first, a middle and the last but one record of a stopped node's log: it starts, is repaired, and nothing is lost" {
   cluster_files 3 4 --no-curve
@@ -149,9 +149,11 @@ flip_manifest() { local file; for file in "$CLUSTER"/data-2/log/MANIFEST-*; do f
   cluster_files 3 4 --no-curve
   cluster up && cluster_use
   free_of() { flock -n "$CLUSTER/data-$1/LOCK" true; }
-  all_down() { for n in 1 2 3; do cluster kill $n; done; for n in 1 2 3; do until_true 10 free_of $n; done; }
+  down() { for n in "$@"; do cluster kill "$n"; done; for n in "$@"; do until_true 10 free_of "$n"; done; }
+  all_down() { down 1 2 3; }
+  down 3 # so that node 1 has every acknowledged write
   book first
-  all_down
+  down 1 2
   rm -r "$CLUSTER/data-2/log" "$CLUSTER/data-3/log"
   cluster up
   healthy
