@@ -38,8 +38,9 @@
 
 struct fleet_node {
     uint32_t number, machine;
-    struct os_process *process; /* NULL: it is down */
-    struct engine *engine;      /* NULL: it is down, starting or stopping */
+    struct os_process *process;         /* NULL: it is down */
+    struct engine *engine;              /* NULL: it is down, starting or stopping */
+    const struct os_thread *event_loop; /* of the engine */
     struct observed_replica *replicas[FLEET_SHARDS_MAX];
     uint64_t version, version_ran; /* the newest cluster version that its program knows, and that its last one knew */
     bool was_downgraded;

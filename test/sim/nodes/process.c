@@ -172,6 +172,24 @@ static void polls (struct os_process *process)
         visit (node);
 }
 
+/* Replacing a file takes two syncs. On a slow disk, the event loop would miss its heartbeats meanwhile. It may do so only
+ * for a rare step that must be durable before the node says another word. */
+static void renames (struct os_process *process, const char *path)
+{
+    static const char *const rare[] = {"FORMAT", "upgrade",              /* an upgrade */
+        "SUSPECT", "mend", "memory", "state", "state-old", "state-gone", /* a repair */
+        "sums",                                                          /* a snapshot is installed */
+        "keys",                                                          /* a new node key */
+        "incarnation"};                                                  /* a suspicion is refuted */
+    const struct fleet_node *node = process->user;
+    if (node->engine == NULL || os.thread != node->event_loop)
+        return;
+    for (size_t i = 0; i < sizeof rare / sizeof *rare; i++)
+        if (strcmp (strrchr (path, '/') + 1, rare[i]) == 0)
+            return;
+    sim_fail ("%s stops its event loop to replace %s", process->name, path);
+}
+
 /* The configuration file allows no limits as small as these. */
 static void lower_limits (struct engine *engine)
 {
@@ -192,6 +210,7 @@ static enum node_exit run_engine (struct fleet_node *node, const struct node_con
     }
     lower_limits (engine);
     node->engine = engine;
+    node->event_loop = os.thread;
     node->version_ran = node->version;
     enum node_exit status = engine_run (engine);
     node->engine = NULL;
@@ -240,6 +259,7 @@ void node_start (struct fleet_node *node)
     process->on_exit = exited;
     process->on_poll = polls;
     process->on_log = logged;
+    process->on_rename = renames;
     os_thread_new (process, run, node);
 }
 

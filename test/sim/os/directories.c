@@ -105,6 +105,8 @@ SIMULATED (int, rename, const char *from_path, const char *to_path)
     struct name from = look_up (AT_FDCWD, from_path), to = look_up (AT_FDCWD, to_path);
     if (from.inode == NULL || to.directory == NULL)
         return os_error (ENOENT);
+    if (os.process->on_rename != NULL)
+        os.process->on_rename (os.process, to_path);
     if (from.inode == to.inode)
         return 0;
     if (to.inode != NULL && to.inode->entries_count > 0)

@@ -69,6 +69,7 @@ struct os_process {
     void (*on_exit) (struct os_process *self, int status);      /* after _exit */
     void (*on_poll) (struct os_process *self);                  /* before its thread calls poll */
     void (*on_log) (struct os_process *self, const char *line); /* standard error */
+    void (*on_rename) (struct os_process *self, const char *to_path);
 };
 
 struct os {
