@@ -186,7 +186,7 @@ static bool link_rest (const char *from, const char *into)
 }
 
 /* The log as a start would have it: what can be saved of damaged files beside links to the others, in a folder elsewhere. */
-static enum status view_salvaged (struct verify *verify, struct store_error *error)
+static enum status view_salvaged (struct verify *verify, enum wal_condition condition, struct store_error *error)
 {
     struct store *store = verify->store;
     struct wal_salvaged salvaged;
@@ -199,7 +199,8 @@ static enum status view_salvaged (struct verify *verify, struct store_error *err
     if (status == STATUS_OK) {
         free (store->log_dir);
         store->log_dir = strdup (verify->temporary);
-        store->salvaged = salvaged.end_lost ? STORE_SALVAGED_END : STORE_SALVAGED_MIDDLE;
+        if (condition == WAL_ROT)
+            store->salvaged = salvaged.end_lost ? STORE_SALVAGED_END : STORE_SALVAGED_MIDDLE;
     }
     return status == STATUS_OK && store->log_dir == NULL
                ? store_fail (error, STATUS_RESOURCE_EXHAUSTED, "out of memory")
@@ -215,7 +216,6 @@ static bool check_wal (struct verify *verify, enum status *status, struct store_
     if (*status != STATUS_OK)
         return false;
     snprintf (where, sizeof where, "log/%06" PRIu64 ".log", report.file);
-    verify->store->wal_torn = report.condition == WAL_TORN;
     if (report.condition == WAL_TORN)
         found (verify, STORE_VERIFY_NOTE, where,
             "nothing: the next start cuts it, and its replicas are suspect for a while",
@@ -225,8 +225,8 @@ static bool check_wal (struct verify *verify, enum status *status, struct store_
         found (verify, STORE_VERIFY_MENDED, where, FROM_PEERS,
             "damaged behind byte %" PRIu64 " of %" PRIu64 ", and valid records follow: synced turns rotted",
             report.offset, report.size);
-    if (report.condition == WAL_ROT)
-        *status = view_salvaged (verify, error);
+    if (report.condition != WAL_WHOLE) /* RocksDB 9 can loop for ever on a damaged record, even at a torn end */
+        *status = view_salvaged (verify, report.condition, error);
     return *status == STATUS_OK;
 }
 

@@ -113,6 +113,23 @@ finds() {
   finds 1 operator IDENTITY
 }
 
+@test "a record with the type of a recycled file does not make verify hang" {
+  wal=$(largest "$COPY/log" '*.log')
+  truncate -s "$(data_bytes "$wal")" "$wal"
+  printf 'crc!\x04\x00\x05log#data' >>"$wal"
+  run timeout 60 "$BIN/maitred" verify "$COPY"
+  same 0 "$status" "exit code ($output)"
+  matches '*a torn end*' "$output"
+  for database in state log; do
+    rm -rf "$COPY" && cp -a "$FOLDER" "$COPY"
+    manifest=$COPY/$database/$(cat "$COPY/$database/CURRENT")
+    flip_at "$manifest" $((7 + $(od -An -tu2 -j 4 -N 2 "$manifest") + 6)) # in the second record
+    run timeout 60 "$BIN/maitred" verify "$COPY"
+    same 1 "$status" "exit code for $database ($output)"
+    finds 1 mended "$database/"
+  done
+}
+
 @test "a torn end is a note: the folder is sound; a log that lost synced turns is not" {
   wal=$(largest "$COPY/log" '*.log')
   printf 'the beginning of a record that a power cut ended' >>"$wal"

@@ -146,6 +146,8 @@ enum status database_open (
     struct database *database, const char *dir, bool read_only, const char *what, struct store_error *error)
 {
     char *failed = NULL;
+    if (database_manifest_seems_recycled (dir))
+        return store_fail (error, STATUS_DATA_LOSS, "%s: a record of its MANIFEST has a damaged type", what);
     database->db = read_only ? rocksdb_open_for_read_only (database->options, dir, 0, &failed)
                              : rocksdb_open (database->options, dir, &failed);
     if (failed == NULL)

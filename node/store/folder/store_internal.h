@@ -82,7 +82,6 @@ struct store {
     struct registry registry;
     struct state_deleted *deleted; /* NULL while no state database is open */
     bool recovered;
-    bool wal_torn; /* store_verify.c: read up to the torn end */
     enum store_salvaged salvaged;
     bool holed; /* until the first turn: the log has gaps, or a replica's log is broken */
     enum store_rebuild_from rebuilt;
@@ -103,6 +102,11 @@ struct store {
     atomic_uint file_number; /* names of SST files on their way in */
     struct store_stats stats;
 };
+
+/* ---- database_manifest.c */
+
+/* True: the manifest of the database in `dir` is damaged, and RocksDB must not read it. */
+bool database_manifest_seems_recycled (const char *dir);
 
 /* ---- database_fail.c */
 

@@ -22,8 +22,7 @@ enum status database_open_log_at (
     rocksdb_options_set_write_buffer_size (log->options, memtable);
     rocksdb_options_set_max_write_buffer_number (log->options, 4);
     /* kAbsoluteConsistency: a torn tail was cut already, so whatever it still finds is damage. */
-    rocksdb_options_set_wal_recovery_mode (
-        log->options, store->wal_torn ? rocksdb_point_in_time_recovery : rocksdb_absolute_consistency_recovery);
+    rocksdb_options_set_wal_recovery_mode (log->options, rocksdb_absolute_consistency_recovery);
     rocksdb_options_set_compression (log->options, rocksdb_no_compression);
     /* Mostly files are deleted before there are so many (log_trim.c). */
     int unmerged = database_open_files (store) / 3;

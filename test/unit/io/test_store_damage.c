@@ -421,7 +421,7 @@ static enum status get_row (struct store *store, uint8_t key)
     return status;
 }
 
-/* RocksDB may read a record with a damaged length or type as a torn end, and open an older state without an error. */
+/* RocksDB may read a record with a damaged length as a torn end, and open an older state without an error. */
 static void test_store_damage__a_state_that_a_manifest_rolls_back_is_replayed_or_reported (void **state)
 {
     (void) state;
@@ -445,7 +445,10 @@ static void test_store_damage__a_state_that_a_manifest_rolls_back_is_replayed_or
             fixture_flip_bit (find_manifest (dir, "state", copy), offset, 2);
             struct store_error error = {0};
             bool suspect = false;
-            if (fixture_try (dir, &recovered, &suspect, &error) != STATUS_OK)
+            const enum status status = fixture_try (dir, &recovered, &suspect, &error);
+            if (offset == end - 1) /* the type of a recycled file, on which RocksDB 9 would hang */
+                assert_true (status == STATUS_DATA_LOSS && strstr (error.text, "a damaged type") != NULL);
+            if (status != STATUS_OK)
                 continue;
             const uint64_t applied = recovered.replicas[0].applied_index;
             if (applied < CUT) {
