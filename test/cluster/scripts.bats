@@ -69,6 +69,20 @@ load helpers
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
 }
 
+# A load is paused while the other cluster is set up. The pause here is longer than a call's default timeout.
+@test "scripts/bench --against: no call of a paused load times out" {
+  node --input-type=module --eval "
+    import { setTimeout as sleep } from 'node:timers/promises';
+    import { Cluster } from '$ROOT/test/bench/paired/cluster.mjs';
+    import { workloadOf } from '$ROOT/test/bench/paired/workloads.mjs';
+    const cluster = new Cluster ({ bin: '$BIN', dir: '$BATS_TEST_TMPDIR/0', port: $(port_base 1), nodes: 1, options: ['--shards', 4] });
+    await workloadOf ('read:64', '$BIN').start (cluster);
+    for (let i = 0; i < 300 && await cluster.answered ('read') < 1000; i++) await sleep (100);
+    cluster.signalLoads ('SIGSTOP');
+    await sleep (6000);
+    await cluster.endLoads ();" 3>&-
+}
+
 # A gateway closes silent connections, so a paused load would not outlast the filling of a cluster on a slow machine.
 # bats test_tags=long
 @test "scripts/bench --against: both clusters are filled before a load connects" {

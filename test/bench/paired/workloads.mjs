@@ -68,7 +68,8 @@ const fromC = (name, clients, newestBin) => ({
   count: cluster => cluster.answered (name === "read" ? "read" : "write"),
   async start (cluster) {
     const bin = cluster.run (`${cluster.bin}/maitre`, "bench", "--help").includes (`\n  ${name} `) ? cluster.bin : newestBin;
-    cluster.load (checkBench, `${bin}/maitre`, "bench", name, "--clients", clients, "--seconds", LONGEST_S, "--warmup", 0, "--json");
+    cluster.load (checkBench, `${bin}/maitre`, "bench", name, "--clients", clients, "--seconds", LONGEST_S, "--warmup", 0, "--json",
+      "--timeout", LONGEST_S * 1000); // it is paused with calls in flight
     for (const end = performance.now () + SETUP_PATIENCE_MS; await cluster.answered ("write") < SETUP_WRITES[name]; await sleep (100))
       assert.ok (performance.now () < end && cluster.loads[0].child.exitCode === null, "maitre bench did not finish its setup");
   },
