@@ -207,8 +207,10 @@ task ("N3: a device whose session has ended goes to the login page, and the one 
     await see (page, "Your details");
     await end (user);
     await until (async () => (await page.request.get ("/v1/me")).status () === 401, "the token ends");
-    await reread (page);
-    await page.waitForURL ("**/login?back=*");
+    // A read in the background may lead to the login page first, which has no such link.
+    const loggedOut = page.waitForURL ("**/login?back=*");
+    await Promise.any ([reread (page), loggedOut]);
+    await loggedOut;
   }
 });
 
