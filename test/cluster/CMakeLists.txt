@@ -58,8 +58,8 @@ foreach(file ${files})
   endif()
   if(name IN_LIST SLOW_TESTS)
     set(limit 3000)
-    if(name STREQUAL debian13) # its first run builds and lints everything, beside the other tests
-      set(limit 6000)
+    if(name MATCHES "^(debian13|optimised)$") # their first run builds the whole project, beside the other tests
+      set(limit 10800)
     endif()
     cluster_test(cluster_${name} ${file} ${limit} "${labels};slow")
     set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
