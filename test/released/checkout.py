@@ -1,8 +1,8 @@
 """Lays out a release's tests and programs around what today's tree publishes.
 
 From the release: its tests, examples, scenarios and manual.
-From today: the programs, the library and its headers, the scripts, the choice of free ports, and the simulator of
-Stripe, whose API moves on.
+From today: the programs, the library and its headers, the scripts, the choice of free ports, the function that
+opens idle connections, and the simulator of Stripe, whose API moves on.
 """
 import io
 import re
@@ -56,6 +56,13 @@ def list_changed_files(commit):
     return [path for path in paths if not (path.startswith('test/cluster/') and path.endswith(TEST_SUFFIXES))]
 
 
+def use_todays_function(root, path, name):
+    """Only for a shell function that asserts nothing."""
+    function = re.compile(rf'(?ms)^{name}\(\) \{{$.*?^\}}$')
+    todays = function.search((ROOT / path).read_text())[0]
+    (root / path).write_text(function.sub(lambda _: todays, (root / path).read_text()))
+
+
 def create_root(root, commit):
     root.mkdir()
     paths = ['*.md', *git('ls-tree', '--name-only', commit, '--', *FROM_RELEASE).decode().split()]  # those that it has
@@ -63,6 +70,7 @@ def create_root(root, commit):
     with open(root / 'scripts/lib/common.sh', 'a') as common:  # its tests share this computer's ports with today's
         subprocess.run(['bash', '-c', '. "$0" && declare -f port_base', ROOT / 'scripts/lib/common.sh'],
                        stdout=common, check=True)
+    use_todays_function(root, 'test/cluster/descriptors.bats', 'take_all')  # the release's is too slow on a busy computer
     for path in FROM_TODAY:
         shutil.rmtree(root / path, ignore_errors=True)  # its README
         (root / path).parent.mkdir(parents=True, exist_ok=True)
