@@ -67,9 +67,7 @@ def create_root(root, commit):
     root.mkdir()
     paths = ['*.md', *git('ls-tree', '--name-only', commit, '--', *FROM_RELEASE).decode().split()]  # those that it has
     subprocess.run(['tar', '-x', '-C', root], input=git('archive', commit, *paths), check=True)
-    with open(root / 'scripts/lib/common.sh', 'a') as common:  # its tests share this computer's ports with today's
-        subprocess.run(['bash', '-c', '. "$0" && declare -f port_base', ROOT / 'scripts/lib/common.sh'],
-                       stdout=common, check=True)
+    use_todays_function(root, 'scripts/lib/common.sh', 'port_base')  # its tests share this computer's ports with today's
     use_todays_function(root, 'test/cluster/descriptors.bats', 'take_all')  # the release's is too slow on a busy computer
     for path in FROM_TODAY:
         shutil.rmtree(root / path, ignore_errors=True)  # its README
