@@ -5,7 +5,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
 bin=${MAITRED_BIN:-$MAITRED_ROOT/build}
-keep=0 json=0
+keep=0 json=0 seed="" stage="" evidence=""
 
 wrong() { say "error: $*; see $invocation --help"; exit 2; }
 
@@ -51,6 +51,15 @@ run_end() {
   stop_all
   if [ $keep = 1 ] || [ $status = 9 ]; then say "kept: $dir"; else rm -rf -- "$dir"; fi
   exit $status
+}
+
+# violation TEXT: exits with 9. It names the caller's $stage and $seed, and shows the last lines of the files in $dir that
+# match the pattern $evidence. Each of the three may be empty.
+violation() {
+  # shellcheck disable=SC2086 # a pattern
+  [ -z "$evidence" ] || tail -n 8 "$dir"/$evidence >&2
+  say "VIOLATION: ${stage:+$stage: }${seed:+seed $seed: }$*"
+  exit 9
 }
 
 # terminate PID...: ends these children of the script, and waits for them. Empty words are skipped.
