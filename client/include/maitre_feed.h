@@ -28,8 +28,7 @@ enum maitre_event_kind {
 /* Returns the name that a kind has in the HTTP API, such as "reservation", or "unknown". */
 MAITRE_API const char *maitre_event_kind_name (enum maitre_event_kind kind);
 
-/* A flag for maitre_feed_options.kinds: the feed of an order or a reservation also has the events of its payments.
- * It needs cluster version 5. */
+/* A flag for maitre_feed_options.kinds: the feed of an order or a reservation also has the events of its payments. */
 #define MAITRE_WITH_PAYMENTS (1u << 31)
 
 #define MAITRE_EVENT_PROVIDERS_MAX 32
@@ -110,8 +109,7 @@ MAITRE_API void maitre_feed_close (struct maitre_feed **feed);
 
 /* ---- The cluster feed: every event that the caller may see, from all shards, under one cursor.
  *
- * The events of one object are in order. A cursor is text, and the same as in the HTTP API. The feed needs cluster
- * version 3; before that it fails with UPGRADE_PENDING. */
+ * The events of one object are in order. A cursor is text, and the same as in the HTTP API. */
 
 struct maitre_cluster_feed_options {
     size_t size;               /* sizeof (struct maitre_cluster_feed_options) */

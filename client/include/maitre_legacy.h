@@ -42,7 +42,7 @@ struct maitre_offer {
 };
 
 /* These functions create or update a provider or an offer. If version is not NULL, it receives the new version.
- * From cluster version 3 on, an update keeps the fields that these structs do not have.
+ * An update keeps the fields that these structs do not have.
  * They return ABORTED with the reason STALE_VERSION if the version to replace is not the current one. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_put_provider (
     struct maitre *client, const struct maitre_provider *provider, uint64_t *version);
