@@ -27,6 +27,7 @@ load helpers
   run --separate-stderr "$ROOT/scripts/chaos" damage --only '^MARK cut' --shards 3 --bin "$bin"
   same 9 "$status" "exit code ($output $stderr)"
   matches '*VIOLATION: MARK cut*nothing is told, but verify finds: planted*' "$stderr"
+  matches '*==> */node-3.log <==*VIOLATION: MARK cut: seed [0-9]*' "$stderr"
 }
 
 @test "usage errors of chaos damage" {
