@@ -62,7 +62,7 @@ extern "C" {
 #endif
 
 #define MAITRE_VERSION_MAJOR 0
-#define MAITRE_VERSION_MINOR 6
+#define MAITRE_VERSION_MINOR 7
 #define MAITRE_VERSION_PATCH 0
 /* The same as one number that grows with every release: 1002003 for 1.2.3. */
 #define MAITRE_HEADER_VERSION (MAITRE_VERSION_MAJOR * 1000000 + MAITRE_VERSION_MINOR * 1000 + MAITRE_VERSION_PATCH)

@@ -53,6 +53,9 @@
  *   - the providers that have left a reservation are indexed, and exports have all that erasure removes */
 #define RULES_6 6
 
-#define RULES_NEWEST RULES_6
+/* Release 0.7.0, not frozen yet. */
+#define RULES_7 7
+
+#define RULES_NEWEST RULES_7
 
 #endif

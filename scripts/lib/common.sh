@@ -3,7 +3,7 @@
 
 MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
-LAST_RELEASE=81f065a7 # 0.5.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
+LAST_RELEASE=a9cf95d6 # 0.6.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
 
 CLANG_VERSION=22 # for the sanitizers, the fuzzers and clang-tidy
 

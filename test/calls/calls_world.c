@@ -408,7 +408,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
     world->latest_login = "ann";
     memset ((void *) world->latest, 0, sizeof world->latest);
     arena_reset (&world->step_arena);
-    uint64_t recent = seed % 8 == 3 ? RULES_4 : seed % 8 == 7 ? RULES_5 : RULES_NEWEST;
+    uint64_t recent = seed % 8 == 3 ? RULES_4 : seed % 8 == 7 ? RULES_5 : seed % 8 == 5 ? RULES_6 : RULES_NEWEST;
     uint64_t rules = !calls_chance (world, 25) ? recent : calls_chance (world, 50) ? RULES_2 : RULES_3;
     world->first_rules = rules;
     if (calls_position.portals)

@@ -43,7 +43,7 @@
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/status.h"
 
-#define STORE_FORMAT 6 /* the newest that is known; a new folder has 1 until store_format_set */
+#define STORE_FORMAT 7 /* the newest that is known; a new folder has 1 until store_format_set */
 #define STORE_FILE_BYTES_MAX (1024 * 1024)
 #define STORE_FILE_NAME_LEN_MAX 64
 
