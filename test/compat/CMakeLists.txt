@@ -30,3 +30,5 @@ foreach(file ${entries})
     COMMAND bash -c "set -o pipefail; xz -dc '${file}' | '$<TARGET_FILE:replay_entries>'")
   maitred_label(smoke compat_${kind}_${release})
 endforeach()
+
+add_subdirectory(rows)
