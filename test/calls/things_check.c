@@ -86,34 +86,67 @@ static void check_waiting (struct resort *resort, const struct things_sale *sale
         calls_fail ("a newcomer gets what somebody waits for", &sale->id);
 }
 
-/* If the waiter who was just served gave their place back, nobody who came earlier could have it. Serving them
- * may have moved other guests, which is never done for another offer, and giving the place back does not undo that. */
-static void check_order (struct resort *resort, size_t served, bool has_moved_guests)
+/* Whether the sale had to leave its unit because `taker` has it now. A guest whose own dates changed left it anyway. */
+static bool is_displaced (const struct things_sale *was, const struct things_sale *is, const struct things_sale *taker)
+{
+    return was->offer == is->offer && was->first == is->first && was->end == is->end && is->unit != 0 &&
+           is->unit != was->unit && (was->unit & taker->unit) != 0 && was->first < taker->end &&
+           taker->first < was->end;
+}
+
+/* Marks the guests who were moved to make room for `taker`, and those who were moved for them in turn. */
+static void mark_displaced (
+    const struct resort *resort, const struct things_sale *before, size_t taker, bool is_moved[THINGS_SALES_MAX])
+{
+    for (size_t i = 0; i < resort->count; i++)
+        if (!is_moved[i] && is_displaced (&before[i], &resort->sales[i], &resort->sales[taker])) {
+            is_moved[i] = true;
+            mark_displaced (resort, before, i, is_moved);
+        }
+}
+
+/* Whether a guest who was moved for the served waiter had a unit that the hold takes through its offer's use. */
+static bool owes_to_moves (
+    const struct resort *resort, const struct things_sale *before, size_t served, const struct things_sale *held)
+{
+    bool is_moved[THINGS_SALES_MAX] = {};
+    mark_displaced (resort, before, served, is_moved);
+    for (size_t i = 0; i < resort->count; i++)
+        if (is_moved[i] && (before[i].unit & resort->uses[held->offer].things) != 0 && before[i].first < held->end &&
+            held->first < before[i].end)
+            return true;
+    return false;
+}
+
+/* If the waiter who was just served gave their place back, nobody who came earlier could have it. The exception is a
+ * unit that guests left to make room for this waiter: they would not have been moved for another offer, and the release
+ * does not move them back. */
+static void check_order (struct resort *resort, const struct things_sale *before, size_t served)
 {
     const struct calls_savepoint saved = calls_save (resort->world);
     (void) laws_must (resort->world, resort->owner, METHOD_NUMBER_RESERVE_RELEASE,
         &(struct reserve_release_request){.reservation = resort->sales[served].id});
-    for (size_t i = 0; i < served; i++)
-        if (resort->sales[i].stage == RESERVE_STAGE_WAITING &&
-            (!has_moved_guests || resort->sales[i].offer == resort->sales[served].offer) &&
-            laws_get (resort->world, &resort->sales[i].id)->stage == RESERVE_STAGE_HELD)
+    for (size_t i = 0; i < served; i++) {
+        if (resort->sales[i].stage != RESERVE_STAGE_WAITING)
+            continue;
+        struct things_sale earlier = resort->sales[i];
+        read_sale (resort, &earlier);
+        if (earlier.stage == RESERVE_STAGE_HELD && !owes_to_moves (resort, before, served, &earlier))
             calls_fail ("a later waiter was served first", &resort->sales[served].id);
+    }
     calls_roll_back (resort->world, saved);
 }
 
 void things_check (struct resort *resort)
 {
-    uint64_t stages[THINGS_SALES_MAX];
-    bool has_moved_guests = false;
+    struct things_sale before[THINGS_SALES_MAX];
     for (size_t i = 0; i < resort->count; i++) {
-        const unsigned unit = resort->sales[i].unit;
-        stages[i] = resort->sales[i].stage;
+        before[i] = resort->sales[i];
         read_sale (resort, &resort->sales[i]);
-        has_moved_guests = has_moved_guests || (unit != 0 && (resort->sales[i].unit & ~unit) != 0);
     }
     for (size_t i = 0; i < resort->count; i++)
-        if (stages[i] == RESERVE_STAGE_WAITING && resort->sales[i].stage == RESERVE_STAGE_HELD)
-            check_order (resort, i, has_moved_guests);
+        if (before[i].stage == RESERVE_STAGE_WAITING && resort->sales[i].stage == RESERVE_STAGE_HELD)
+            check_order (resort, before, i);
     for (uint64_t hour = resort->world->now_ms / 3600000; hour < 24 * resort->first_day + HOURS; hour++)
         check_hour (resort, hour);
     check_guests (resort);
