@@ -1,5 +1,7 @@
 #include "test/sim/seed/stages.h"
 
+#include <stdio.h>
+
 #include "test/sim/seed/liveness.h"
 #include "test/sim/seed/mechanisms.h"
 #include "test/sim/workload/operator.h"
@@ -59,7 +61,7 @@ void fleet_recover (void)
     operator_run (operator_require_writes);
 }
 
-/* ---- one node of a healthy cluster fails */
+/* ---- a healthy cluster */
 
 static bool is_led_without (uint32_t shard, const struct fleet_node *failed)
 {
@@ -134,34 +136,77 @@ static void require_suspicion (const struct fleet_node *failed)
                 sim_fail ("node %u has failed, and node %u does not suspect it", failed->number, node->number);
 }
 
-static bool has_a_vote (const struct fleet_node *node)
+/* ---- a cluster that has grown to two nodes, as in "What a cluster survives" in operators/grow.md */
+
+/* Members ascend by replica id. */
+static struct fleet_node *node_of_older_replica (uint32_t shard)
 {
-    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
-        const struct raft_configuration *members = &history_of (shard)->members;
-        for (size_t i = 0; i < members->count; i++)
-            if (members->members[i].node == node->number && (members->members[i].roles & RAFT_VOTER) != 0)
-                return true;
-    }
+    return &fleet.nodes[history_of (shard)->members.members[0].node];
+}
+
+static void require_older_replica_to_lead (uint32_t shard)
+{
+    const struct raft_configuration *members = &history_of (shard)->members;
+    if (members->count != 2 || (members->members[0].roles & RAFT_VOTER) == 0 ||
+        (members->members[1].roles & RAFT_VOTER) != 0 || history_leader (shard) == NULL ||
+        history_leader (shard)->node != node_of_older_replica (shard))
+        sim_fail ("shard %u: the older of two replicas is not the only voter and the leader", shard);
+}
+
+/* The node without the vote of the system shard. */
+static struct fleet_node *second_node (void)
+{
+    return &fleet.nodes[history_of (0)->members.members[1].node];
+}
+
+static bool second_node_votes (void)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if (node_of_older_replica (shard) == second_node ())
+            return true;
     return false;
 }
 
-/* In a cluster that has grown to two, the second node has no vote, so the first needs nothing from it. A removal can
- * leave each node with the older replica, and so the vote, of some shards. */
+static void require_status_of_pair (struct sim_client *client)
+{
+    char expected[64] = "no loss:";
+    if (!second_node_votes ())
+        snprintf (expected, sizeof expected, "the loss of node %u, and no other", second_node ()->number);
+    for (uint64_t since_us = simulation.now_us;; os_sleep (100 * SIM_MS)) {
+        const struct status_reply *status =
+            sim_client_call (client, METHOD_NUMBER_CLUSTER_STATUS, &(struct status_request){0}, 0, NULL);
+        const struct bytes said = status != NULL && status->has_survives ? status->survives : BYTES_LITERAL ("");
+        if (said.len >= strlen (expected) && memcmp (said.data, expected, strlen (expected)) == 0)
+            return;
+        if (simulation.now_us > since_us + REST_US)
+            sim_fail ("two nodes survive '%.*s' by their status, not '%s'", (int) said.len, said.data, expected);
+    }
+}
+
+/* The older replica of each shard votes, and needs nothing from the other. The first node has all the older replicas,
+ * unless a removal has left the second with some. Those shards then wait for the second node, and the others go on. */
 static void require_progress_without_learner (void)
 {
-    const struct raft_configuration *members = &history_of (0)->members;
-    if (members->count != 2 || !fleet.nodes[2].joined || history_leader (0) == NULL)
+    if (history_of (0)->members.count != 2 || !fleet.nodes[2].joined)
         return;
-    struct fleet_node *second =
-        &fleet.nodes[members->members[members->members[0].node == history_leader (0)->node->number].node];
-    if (fleet.has_removals && has_a_vote (second))
-        return;
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        require_older_replica_to_lead (shard);
+    struct fleet_node *second = second_node ();
+    if (second_node_votes () && !fleet.has_removals)
+        sim_fail ("both of two nodes have votes, although no removal was asked for");
+    operator_run (require_status_of_pair);
     second->held_down = true;
     node_kill (second);
-    operator_run (operator_require_writes);
+    operator_run (operator_require_writes_with_voters);
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if (node_of_older_replica (shard) == second && history_leader (shard) != NULL)
+            sim_fail ("shard %u has a leader while its only voter is down", shard);
     faults_heal ();
     await_health (LAG_ENTRIES);
+    operator_run (operator_require_writes);
 }
+
+/* ---- slow links, and the failure of any node */
 
 /* The manual asks for an election timeout of ten round trips. Here, all connections are made anew over such links. */
 static void require_slow_links_to_work (void)

@@ -170,16 +170,41 @@ static bool writes (struct sim_client *client, uint32_t shard)
                &(struct outcome_request){.request_id = sim_client_new_id (shard)}, 0, &id) != NULL;
 }
 
+static void require_write (struct sim_client *client, uint32_t shard)
+{
+    for (uint64_t since_us = simulation.now_us; !writes (client, shard); os_sleep (100 * SIM_MS)) {
+        if (sim_has (SIM_CLOCK | SIM_CLOCKS) && strncmp (client->answer.reason, "REQUEST_", strlen ("REQUEST_")) == 0)
+            break; /* its log time is wrong, as the clocks were */
+        if (simulation.now_us > since_us + WRITE_US)
+            sim_fail ("shard %u takes no writes: %s %s", shard, client->answer.reason, client->answer.message);
+    }
+}
+
+static uint32_t next_sample (uint32_t shard)
+{
+    return shard + (shard < fleet.busy_shards ? 1 : 20);
+}
+
 void operator_require_writes (struct sim_client *client)
 {
-    for (uint32_t shard = 0; shard < fleet.shards_count; shard += shard < fleet.busy_shards ? 1 : 20)
-        for (uint64_t since_us = simulation.now_us; !writes (client, shard); os_sleep (100 * SIM_MS)) {
-            if (sim_has (SIM_CLOCK | SIM_CLOCKS) &&
-                strncmp (client->answer.reason, "REQUEST_", strlen ("REQUEST_")) == 0)
-                break; /* its log time is wrong, as the clocks were */
-            if (simulation.now_us > since_us + WRITE_US)
-                sim_fail ("shard %u takes no writes: %s %s", shard, client->answer.reason, client->answer.message);
-        }
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard = next_sample (shard))
+        require_write (client, shard);
+}
+
+static bool has_running_voter (uint32_t shard)
+{
+    const struct raft_configuration *members = &history_of (shard)->members;
+    for (uint32_t i = 0; i < members->count; i++)
+        if ((members->members[i].roles & RAFT_VOTER) != 0 && !fleet.nodes[members->members[i].node].held_down)
+            return true;
+    return false;
+}
+
+void operator_require_writes_with_voters (struct sim_client *client)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard = next_sample (shard))
+        if (has_running_voter (shard))
+            require_write (client, shard);
 }
 
 static uint32_t sound_node (uint32_t shard)

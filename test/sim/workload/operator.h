@@ -11,6 +11,8 @@ bool operator_is_busy (void);
 /* For the driver: runs a task to its end. */
 void operator_run (void (*task) (struct sim_client *client));
 void operator_require_writes (struct sim_client *client);
+/* The same, but only of the shards that have a voter on a running node. */
+void operator_require_writes_with_voters (struct sim_client *client);
 /* Compares all replicas, and decides between those that differ. */
 void operator_repair (struct sim_client *client);
 uint32_t operator_leader_of (uint32_t shard); /* any node, if it has none */
