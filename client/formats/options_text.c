@@ -8,6 +8,7 @@
 #include "client/formats/text.h"
 #include "client/formats/word_set.h"
 #include "schemas/formats/money.h"
+#include "schemas/runtime/digits.h"
 
 static json_t *refuse (char why[OPTIONS_TEXT_WHY_SIZE], const char *part, const char *what)
 {
@@ -93,13 +94,15 @@ static json_t *read_choice (char *text, const char *currency, char why[OPTIONS_T
 static json_t *read_option (char *text, const char *currency, char why[OPTIONS_TEXT_WHY_SIZE])
 {
     char *rest = strchr (text, ':');
-    unsigned least = 1, most = 1;
+    char low[3], high[3];
+    uint64_t least = 1, most = 1;
     int end = 0;
     if (rest == NULL)
         return refuse (why, text, "has no colon before its choices; write Size: Small, Large 3.00");
     *rest++ = '\0';
     char *numbers = strrchr (text_trim (text), ' ');
-    if (numbers != NULL && sscanf (numbers, " %2u-%2u%n", &least, &most, &end) == 2 && numbers[end] == '\0')
+    if (numbers != NULL && sscanf (numbers, " %2[0-9]-%2[0-9]%n", low, high, &end) == 2 && numbers[end] == '\0' &&
+        digits_parse (low, "", 99, &least) && digits_parse (high, "", 99, &most))
         *numbers = '\0';
     else
         least = most = 1;

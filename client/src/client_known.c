@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/digits.h"
 
 #define TEXT_BYTES_MAX (CLIENT_NODES_MAX * (ENDPOINT_TEXT_LEN_MAX + 2 * CLIENT_KEY_LEN + 24) + 128)
 
@@ -63,19 +64,22 @@ static void update_node (
 static void take_line (struct maitre *client, const char *line)
 {
     char endpoint[ENDPOINT_TEXT_LEN_MAX + 1], key[CLIENT_KEY_LEN + 1], next[CLIENT_KEY_LEN + 1] = "";
-    uint32_t number = 0;
-    struct client_node *node = sscanf (line, "gone %u", &number) == 1 ? find_node (client, number) : NULL;
+    char digits[12];
+    uint64_t number = 0;
+    const bool is_gone = sscanf (line, "gone %11s", digits) == 1 && digits_parse (digits, "", UINT32_MAX, &number);
+    struct client_node *node = is_gone ? find_node (client, (uint32_t) number) : NULL;
     if (node != NULL)
         node->left = node->gone = true;
-    if (sscanf (line, "node %u %96s %40s %40s", &number, endpoint, key, next) < 3 || number == 0)
+    if (sscanf (line, "node %11s %96s %40s %40s", digits, endpoint, key, next) < 3 ||
+        !digits_parse (digits, "", UINT32_MAX, &number) || number == 0)
         return;
     struct bytes public = bytes_text (strcmp (key, "-") == 0 ? "" : key);
     if ((public.len == 0) != (client->client_public[0] == '\0'))
         return;
-    if (find_node (client, number) == NULL &&
-        client_file_add (client, number, bytes_text (endpoint), public) != STATUS_OK)
+    if (find_node (client, (uint32_t) number) == NULL &&
+        client_file_add (client, (uint32_t) number, bytes_text (endpoint), public) != STATUS_OK)
         return;
-    node = find_node (client, number);
+    node = find_node (client, (uint32_t) number);
     node->listed = client->map.epoch != 0;
     update_node (client, node, endpoint, public, next);
 }
@@ -83,11 +87,12 @@ static void take_line (struct maitre *client, const char *line)
 /* The file behind its first line, if it can be trusted and belongs to this cluster; else NULL. */
 static FILE *open_file (const struct maitre *client, const char *named, uint64_t *epoch)
 {
-    char path[PATH_MAX], line[128], cluster[sizeof client->cluster] = "";
+    char path[PATH_MAX], line[128], cluster[sizeof client->cluster] = "", digits[22] = "0";
     FILE *file = make_path (client, named, "", path) ? fopen (path, "re") : NULL;
     *epoch = 0;
     if (file != NULL && is_own (file) && fgets (line, sizeof line, file) != NULL &&
-        sscanf (line, "cluster %32s %" SCNu64, cluster, epoch) >= 1 && strcmp (cluster, client->cluster) == 0)
+        sscanf (line, "cluster %32s %21s", cluster, digits) >= 1 && digits_parse (digits, "", UINT64_MAX, epoch) &&
+        strcmp (cluster, client->cluster) == 0)
         return file;
     if (file != NULL)
         fclose (file);

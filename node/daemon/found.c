@@ -15,6 +15,7 @@
 #include "node/core/failure.h"
 #include "node/daemon/place.h"
 #include "node/placement/placement_groups.h"
+#include "schemas/runtime/digits.h"
 
 #define SHARDS 64
 #define REPLICATION 3 /* as soon as there are three nodes */
@@ -54,10 +55,11 @@ static int usage (FILE *out, int code)
 static unsigned find_config (const char *folder, char path[PATH_MAX])
 {
     DIR *files = opendir (folder);
-    unsigned found = 0, node;
-    char rest;
+    unsigned found = 0;
+    uint64_t node;
     for (const struct dirent *entry = files == NULL ? NULL : readdir (files); entry != NULL; entry = readdir (files)) {
-        if (sscanf (entry->d_name, "node-%u.con%c", &node, &rest) != 2 || rest != 'f')
+        const char *rest = digits_scan (entry->d_name, "node-", 10, UINT32_MAX, &node);
+        if (rest == nullptr || strncmp (rest, ".conf", strlen (".conf")) != 0)
             continue;
         found += snprintf (path, PATH_MAX, "%s/%s", folder, entry->d_name) < PATH_MAX;
     }

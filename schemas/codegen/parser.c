@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "schemas/codegen/model.h"
+#include "schemas/runtime/digits.h"
 
 struct parser {
     struct model *model;
@@ -123,17 +124,17 @@ static struct feature parse_feature (struct parser *parser)
         return (struct feature){.only = only_of (name)};
     if (!has_detail && strcmp (name, "personal") == 0)
         return (struct feature){.personal = true};
-    unsigned rules = 0;
-    char after = 0;
-    if (sscanf (name, "rules-%3u%c", &rules, &after) != 1 || rules < 2)
+    uint64_t rules = 0;
+    if (!digits_parse (name, "rules-", 999, &rules) || rules < 2)
         gen_fail (parser->source->path, control->line,
             "a feature is \"rules-2\" or higher, \"stored-only\", \"reply-only\", or a pair like [\"rules-2\", "
             "\"reply-only\"]");
     if (!has_detail)
-        return (struct feature){.rules = rules};
+        return (struct feature){.rules = (unsigned) rules};
     expect (parser, ',');
     const char *detail = expect_kind (parser, TOKEN_STRING, "the detail of the feature")->text;
-    struct feature feature = {.rules = rules, .only = only_of (detail), .personal = strcmp (detail, "personal") == 0};
+    struct feature feature = {
+        .rules = (unsigned) rules, .only = only_of (detail), .personal = strcmp (detail, "personal") == 0};
     if (feature.only == MEMBER_EVERYWHERE && !feature.personal)
         gen_fail (parser->source->path, control->line,
             "the detail of a feature is \"stored-only\" or \"reply-only\", or \"personal\"");

@@ -151,15 +151,15 @@ static enum date_verdict sort_parts (
 static void read_offset (const char **text, bool iso, struct date *date)
 {
     const char *at = *text + strspn (*text, " ");
-    unsigned hours, minutes = 0;
-    int used = 0;
+    unsigned minutes = 0;
     if (*at == 'Z' || *at == 'z') {
         date->has_offset = true;
         *text = at + 1;
         return;
     }
-    if ((*at != '+' && *at != '-') || sscanf (at + 1, "%2u%n", &hours, &used) != 1 || used != 2)
+    if ((*at != '+' && *at != '-') || !isdigit ((unsigned char) at[1]) || !isdigit ((unsigned char) at[2]))
         return;
+    const unsigned hours = (unsigned) (at[1] - '0') * 10 + (unsigned) (at[2] - '0');
     const char *end = at + 3 + (at[3] == ':');
     if (isdigit ((unsigned char) *end) && isdigit ((unsigned char) end[1])) {
         minutes = (unsigned) (end[0] - '0') * 10 + (unsigned) (end[1] - '0');

@@ -16,6 +16,7 @@
 #include <zmq.h>
 
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/digits.h"
 
 #define NODES 3
 #define CLIENTS_MAX 1024
@@ -195,9 +196,12 @@ static double cpu_seconds (const pid_t nodes[NODES])
 
 int main (int argc, char **argv)
 {
-    int clients = argc == 4 ? atoi (argv[2]) : 0, seconds = argc == 4 ? atoi (argv[3]) : 0;
+    uint64_t numbers[2] = {0};
+    const bool has_numbers = argc == 4 && digits_parse (argv[2], "", CLIENTS_MAX, &numbers[0]) &&
+                             digits_parse (argv[3], "", INT32_MAX, &numbers[1]);
+    const int clients = (int) numbers[0], seconds = (int) numbers[1];
     reading = argc == 4 && strcmp (argv[1], "read") == 0;
-    if (clients < 1 || clients > CLIENTS_MAX || seconds < 1 || (!reading && strcmp (argv[1], "reserve") != 0)) {
+    if (!has_numbers || clients < 1 || seconds < 1 || (!reading && strcmp (argv[1], "reserve") != 0)) {
         fprintf (stderr, "usage: bench_bare reserve|read CLIENTS SECONDS (1 to %d clients)\n", CLIENTS_MAX);
         return 2;
     }

@@ -231,7 +231,12 @@ static struct store *open_store (const char *dir)
 int main (int argc, char **argv)
 {
     char above[] = "/tmp/maitred-bench-XXXXXX", dir[512];
-    double seconds = argc > 2 ? atof (argv[2]) : 3;
+    char *end = nullptr;
+    const double seconds = strtod (argc > 2 ? argv[2] : "3", &end);
+    if (*end != '\0' || !(seconds > 0 && seconds <= 86400)) {
+        fputs ("usage: bench_store [FOLDER [SECONDS]] (more than 0 and at most 86400 seconds)\n", stderr);
+        return 2;
+    }
     if (argc < 2 && mkdtemp (above) == NULL)
         return 1;
     snprintf (dir, sizeof dir, "%s/data", argc > 1 ? argv[1] : above);

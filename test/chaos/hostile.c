@@ -21,6 +21,7 @@
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/wire.h"
 #include "schemas/runtime/codec.h"
+#include "schemas/runtime/digits.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/support/raw_client.h"
 
@@ -240,9 +241,11 @@ static void targets_find (struct attack *attack, uint32_t nodes)
     for (uint32_t node = 1; node <= nodes; node++) {
         struct target *target = &attack->targets[attack->count++];
         char host[64];
-        unsigned port;
+        uint64_t port = 0;
+        int host_end = 0;
         if (!raw_target_find (node, &target->raw) ||
-            sscanf (target->raw.endpoint, "tcp://%63[0-9.]:%u", host, &port) != 2 || port > UINT16_MAX)
+            sscanf (target->raw.endpoint, "tcp://%63[0-9.]%n", host, &host_end) != 1 ||
+            !digits_parse (target->raw.endpoint + host_end, ":", UINT16_MAX, &port))
             raw_die ("no such node, or one that is not on this machine, in", getenv ("MAITRE_CLUSTER"));
         target->address.sin_family = AF_INET;
         target->address.sin_port = htons ((uint16_t) port);

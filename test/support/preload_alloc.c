@@ -25,6 +25,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "schemas/runtime/digits.h"
+
 #define EXPORT __attribute__ ((visibility ("default")))
 #define RANGES_MAX 256
 
@@ -41,8 +43,8 @@ static struct {
 } ranges[RANGES_MAX];
 static size_t ranges_count;
 static char part[128];
-static unsigned long after, count = 1;
-static unsigned long linked_from, linked_to;
+static uint64_t after, count = 1;
+static uint64_t linked_from, linked_to;
 static bool anybody, program, linked, told;
 static atomic_bool active;
 static atomic_ulong seen;
@@ -80,6 +82,13 @@ static void arm (int number)
     atomic_store (&active, true);
 }
 
+static bool read_linked (const char *word)
+{
+    const char *rest = digits_scan (word, "linked=", 16, UINTPTR_MAX, &linked_from);
+    rest = digits_scan (rest, "-", 16, UINTPTR_MAX, &linked_to);
+    return rest != nullptr && *rest == '\0';
+}
+
 __attribute__ ((constructor)) static void begin (void)
 {
     const char *rule = getenv ("MAITRED_ALLOC");
@@ -97,8 +106,8 @@ __attribute__ ((constructor)) static void begin (void)
     while ((word = strtok_r (NULL, " \t", &save)) != NULL) {
         if (strcmp (word, "usr2") == 0)
             later = true;
-        else if (sscanf (word, "after=%lu", &after) != 1 && sscanf (word, "count=%lu", &count) != 1 &&
-                 sscanf (word, "linked=%lx-%lx", &linked_from, &linked_to) != 2)
+        else if (!digits_parse (word, "after=", UINT64_MAX, &after) &&
+                 !digits_parse (word, "count=", UINT64_MAX, &count) && !read_linked (word))
             refuse (rule, "not a rule");
     }
     dl_iterate_phdr (add_ranges, NULL);

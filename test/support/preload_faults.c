@@ -37,6 +37,7 @@
 #include <unistd.h>
 
 #include "client/chaos/preload/preload_next.h"
+#include "schemas/runtime/digits.h"
 
 #define EXPORT __attribute__ ((visibility ("default")))
 #define RULES_MAX 32
@@ -84,6 +85,15 @@ __attribute__ ((noreturn)) static void refuse (const char *text)
     _exit (99);
 }
 
+static bool read_setting (const char *word, const char *prefix, long *value)
+{
+    uint64_t number = 0;
+    if (!digits_parse (word, prefix, LONG_MAX, &number))
+        return false;
+    *value = (long) number;
+    return true;
+}
+
 static void add_rule (const char *text)
 {
     char copy[256], *save = NULL;
@@ -106,14 +116,14 @@ static void add_rule (const char *text)
         if (strcmp (action, actions[i].name) == 0)
             rule.action = actions[i].action;
     }
-    if (sscanf (action, "delay=%ld", &rule.value) == 1)
+    if (read_setting (action, "delay=", &rule.value))
         rule.action = ACT_DELAY;
-    else if (sscanf (action, "free=%ld", &rule.value) == 1)
+    else if (read_setting (action, "free=", &rule.value))
         rule.action = ACT_FREE;
     if (rule.action == ACT_NONE)
         refuse (text);
     while ((word = strtok_r (NULL, " \t\r", &save)) != NULL) {
-        if (sscanf (word, "after=%ld", &rule.after) != 1 && sscanf (word, "count=%ld", &rule.count) != 1)
+        if (!read_setting (word, "after=", &rule.after) && !read_setting (word, "count=", &rule.count))
             refuse (text);
     }
     snprintf (rule.part, sizeof rule.part, "%s", part);

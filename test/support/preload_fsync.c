@@ -14,6 +14,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "schemas/runtime/digits.h"
+
 #define EXPORT __attribute__ ((visibility ("default")))
 
 static char failing_match[128] = ".log";
@@ -46,8 +48,14 @@ __attribute__ ((constructor)) static void read_environment (void)
     const char *part = getenv ("MAITRED_FSYNC_MATCH"), *after = getenv ("MAITRED_FSYNC_AFTER");
     if (part != NULL)
         snprintf (failing_match, sizeof failing_match, "%s", part);
-    if (after != NULL)
-        atomic_store (&failing_after, atol (after));
+    if (after == NULL)
+        return;
+    uint64_t syncs = 0;
+    if (!digits_parse (after, "", LONG_MAX, &syncs)) {
+        fprintf (stderr, "preload_fsync: MAITRED_FSYNC_AFTER must be a number of syncs, not '%s'\n", after);
+        _exit (99);
+    }
+    atomic_store (&failing_after, (long) syncs);
 }
 
 static int fails (int fd)

@@ -11,6 +11,8 @@
 
 #include <zmq.h>
 
+#include "schemas/runtime/digits.h"
+
 #define RAW_KEY_TEXT 41 /* Z85 of 32 bytes, and its end */
 
 struct raw_target {
@@ -29,13 +31,14 @@ static inline bool raw_target_find (unsigned node, struct raw_target *target)
     const char *path = getenv ("MAITRE_CLUSTER");
     FILE *file = path == NULL ? NULL : fopen (path, "re");
     struct raw_target row;
-    char line[512];
-    unsigned number;
+    char line[512], digits[12];
+    uint64_t number;
     if (file == NULL)
         raw_die ("MAITRE_CLUSTER names no readable client file", path == NULL ? "(unset)" : path);
     memset (target, 0, sizeof *target);
     while (fgets (line, sizeof line, file) != NULL) {
-        if (sscanf (line, "node %u %127s %40s", &number, row.endpoint, row.server) == 3 && number == node) {
+        if (sscanf (line, "node %11s %127s %40s", digits, row.endpoint, row.server) == 3 &&
+            digits_parse (digits, "", UINT32_MAX, &number) && number == node) {
             memcpy (target->endpoint, row.endpoint, sizeof row.endpoint);
             memcpy (target->server, row.server, sizeof row.server);
         }

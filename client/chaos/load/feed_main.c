@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "client/chaos/history/history.h"
+#include "schemas/runtime/digits.h"
 
 enum { FINE = 0, FAILED = 1, USAGE = 2, VIOLATION = 9 };
 
@@ -55,14 +56,17 @@ struct file {
 static bool read_line (const char *line, unsigned *shard, uint64_t *seq, char entity[33], struct maitre_cursor *cursor)
 {
     char hex[2 * sizeof cursor->data + 1];
-    if (sscanf (line, "%u %" SCNu64 " %32s %128s", shard, seq, entity, hex) != 4 || *shard > SHARDS_MAX)
+    uint64_t number = 0;
+    const char *rest = digits_scan (digits_scan (line, "", 10, SHARDS_MAX, &number), " ", 10, UINT64_MAX, seq);
+    if (rest == nullptr || *rest != ' ' || sscanf (rest, "%32s %128s", entity, hex) != 2)
         return false;
+    *shard = (unsigned) number;
     cursor->len = strlen (hex) / 2;
     for (size_t i = 0; i < cursor->len; i++) {
-        unsigned byte;
-        if (sscanf (hex + 2 * i, "%2x", &byte) != 1)
+        const unsigned high = digits_value (hex[2 * i]), low = digits_value (hex[2 * i + 1]);
+        if (high > 15 || low > 15)
             return false;
-        cursor->data[i] = (uint8_t) byte;
+        cursor->data[i] = (uint8_t) (16 * high + low);
     }
     return true;
 }

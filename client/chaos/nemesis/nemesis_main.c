@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "client/chaos/nemesis/nemesis.h"
+#include "schemas/runtime/digits.h"
 
 #define FOLDER "maitred-chaos-run."
 
@@ -241,7 +242,7 @@ static int parse (int argc, char **argv, struct nemesis_options *options)
 
 /* ---- the folder: named after this process, so that who comes later can tell a dead run's */
 
-static bool process_start (pid_t pid, unsigned long long *ticks)
+static bool process_start (pid_t pid, uint64_t *ticks)
 {
     char path[64], text[1024];
     snprintf (path, sizeof path, "/proc/%d/stat", (int) pid);
@@ -250,7 +251,7 @@ static bool process_start (pid_t pid, unsigned long long *ticks)
     const char *at = strrchr (text, ')');
     for (int field = 2; at != NULL && field < 22; field++)
         at = strchr (at + 1, ' ');
-    return at != NULL && sscanf (at, "%llu", ticks) == 1;
+    return digits_scan (at, " ", 10, UINT64_MAX, ticks) != nullptr;
 }
 
 static void remove_dead_runs (const char *parent)
@@ -260,10 +261,9 @@ static void remove_dead_runs (const char *parent)
     if (nemesis_path (pattern, parent, FOLDER "*") && glob (pattern, GLOB_ONLYDIR, NULL, &found) == 0)
         for (size_t i = 0; i < found.gl_pathc; i++) {
             const char *name = strrchr (found.gl_pathv[i], '/') + 1;
-            unsigned long long started = 0, ticks = 0;
-            int pid = 0;
-            if (sscanf (name, FOLDER "%d.%llu", &pid, &started) != 2 ||
-                (process_start (pid, &ticks) && ticks == started))
+            uint64_t pid = 0, started = 0, ticks = 0;
+            if (digits_scan (digits_scan (name, FOLDER, 10, INT_MAX, &pid), ".", 10, UINT64_MAX, &started) == nullptr ||
+                (process_start ((pid_t) pid, &ticks) && ticks == started))
                 continue;
             if (!nemesis_path (keep, found.gl_pathv[i], "keep") || access (keep, F_OK) == 0)
                 continue;
@@ -276,14 +276,14 @@ static void remove_dead_runs (const char *parent)
 static bool make_folder (struct nemesis_options *options)
 {
     const char *parent = getenv ("TMPDIR");
-    unsigned long long ticks = 0;
+    uint64_t ticks = 0;
     char name[64];
     if (parent == NULL || parent[0] != '/')
         parent = "/tmp";
     remove_dead_runs (parent);
     if (!process_start (getpid (), &ticks))
         return false;
-    snprintf (name, sizeof name, FOLDER "%d.%llu", (int) getpid (), ticks);
+    snprintf (name, sizeof name, FOLDER "%d.%llu", (int) getpid (), (unsigned long long) ticks);
     if (!options->own_dir && !nemesis_path (options->dir, parent, name))
         return false;
     if (mkdir (options->dir, 0700) != 0 &&

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "client/chaos/nemesis/nemesis.h"
+#include "schemas/runtime/digits.h"
 
 #define DEVICE_MTU 9000 /* few packets: a chaos run measures nothing */
 #define FILE_MAX 65536
@@ -141,27 +142,27 @@ bool nemesis_network_attach (struct nemesis *run, uint32_t node)
 /* What stands for tcp://127.0.0.1:PORT of node `to` in the namespaces. */
 static bool endpoint_for (uint32_t to, const char *endpoint, char out[64])
 {
-    unsigned port = 0;
+    uint64_t port = 0;
     char address[32];
-    if (sscanf (endpoint, "tcp://127.0.0.1:%u", &port) != 1)
+    if (!digits_parse (endpoint, "tcp://127.0.0.1:", UINT16_MAX, &port))
         return false;
     nemesis_address (to, false, address);
-    snprintf (out, 64, "tcp://%s:%u", address, port);
+    snprintf (out, 64, "tcp://%s:%u", address, (unsigned) port);
     return true;
 }
 
 /* One line: every word that is an endpoint is rewritten, the rest stays. */
 static bool rewrite_line (struct nemesis *run, char *line, FILE *out)
 {
-    unsigned to = 0;
-    bool is_node = sscanf (line, "node %u ", &to) == 1;
+    uint64_t to = 0;
+    bool is_node = digits_scan (line, "node ", 10, UINT32_MAX, &to) != nullptr;
     bool fine = true, first = true;
     char *rest = NULL;
     for (char *word = strtok_r (line, " ", &rest); word != NULL; word = strtok_r (NULL, " ", &rest), first = false) {
         char endpoint[64];
         const char *text = word;
         if (is_node && run->options.network == NETWORK_NETNS && strncmp (word, "tcp://", 6) == 0) {
-            fine = endpoint_for (to, word, endpoint) && fine;
+            fine = endpoint_for ((uint32_t) to, word, endpoint) && fine;
             text = endpoint;
         }
         fprintf (out, "%s%s", first ? "" : " ", text);

@@ -69,7 +69,7 @@ static size_t read_file (
     while (file != NULL && fgets (line, sizeof line, file) != NULL) {
         struct node_contact *contact = &contacts[count];
         sscanf (line, "client-key %40s %40s", public_key, secret);
-        if (count < NODES_MAX && sscanf (line, "node %*u %96s %40s", contact->endpoint, contact->key) == 2 &&
+        if (count < NODES_MAX && sscanf (line, "node %*[0-9] %96s %40s", contact->endpoint, contact->key) == 2 &&
             is_alive (members, contact))
             count++;
     }

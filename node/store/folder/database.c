@@ -2,12 +2,15 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <unistd.h>
+
+#include "schemas/runtime/digits.h"
 
 #define MIB ((size_t) 1024 * 1024)
 
@@ -162,9 +165,10 @@ enum status database_open (
 int database_level0_files (const struct database *database)
 {
     char *value = rocksdb_property_value (database->db, "rocksdb.num-files-at-level0");
-    int files = value == NULL ? 0 : atoi (value);
+    uint64_t files = 0;
+    const bool is_known = digits_parse (value, "", INT_MAX, &files);
     rocksdb_free (value);
-    return files;
+    return is_known ? (int) files : 0;
 }
 
 enum status store_forget_ingest (struct store *store, struct store_error *error)

@@ -16,6 +16,7 @@
 #include "node/store/folder/small_file.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"
+#include "schemas/runtime/digits.h"
 
 #define MARK_BYTES 16
 
@@ -104,18 +105,18 @@ static enum status check_format (struct folder *folder, struct store_error *erro
     }
     if (status != STATUS_OK)
         return cannot_read (folder, "FORMAT", status, error);
-    unsigned format = 0;
-    char end = 0;
-    int fields = sscanf ((const char *) data, "maitred-store %9u%c", &format, &end);
+    uint64_t format = 0;
+    const char *rest = digits_scan ((const char *) data, "maitred-store ", 10, 999999999, &format);
+    const bool is_whole = rest != nullptr && *rest == '\n';
     free (data);
-    if (fields != 2 || end != '\n' || format == 0)
+    if (!is_whole || format == 0)
         return store_fail (error, STATUS_DATA_LOSS, "%s/FORMAT is damaged", folder->dir);
     if (format > STORE_FORMAT)
         return store_fail (error, STATUS_FAILED_PRECONDITION,
             "data folder %s has format %u, this maitred knows up to %d: run a newer one; if none ever ran "
             "here, the file FORMAT is damaged, and the node has to be replaced: maitre node replace N",
-            folder->dir, format, STORE_FORMAT);
-    folder->format = format;
+            folder->dir, (unsigned) format, STORE_FORMAT);
+    folder->format = (unsigned) format;
     return STATUS_OK;
 }
 
@@ -133,13 +134,16 @@ static int format_identity (const struct folder *folder, char *out, size_t size)
 
 static bool parse_identity (struct folder *folder, const char *text)
 {
-    char cluster[ID_TEXT_LEN + 1], node[ID_TEXT_LEN + 1], storage[ID_TEXT_LEN + 1], databases[8];
-    int fields = sscanf (text, "cluster %32s node %32s storage %32s index %9" SCNu32 " databases %7s", cluster, node,
-        storage, &folder->identity.node_index, databases);
-    if (fields != 5 || id_parse (bytes_text (cluster), &folder->identity.cluster) != STATUS_OK ||
+    char cluster[ID_TEXT_LEN + 1], node[ID_TEXT_LEN + 1], storage[ID_TEXT_LEN + 1], digits[10], databases[8];
+    uint64_t node_index = 0;
+    int fields = sscanf (
+        text, "cluster %32s node %32s storage %32s index %9s databases %7s", cluster, node, storage, digits, databases);
+    if (fields != 5 || !digits_parse (digits, "", UINT32_MAX, &node_index) ||
+        id_parse (bytes_text (cluster), &folder->identity.cluster) != STATUS_OK ||
         id_parse (bytes_text (node), &folder->identity.node) != STATUS_OK ||
         id_parse (bytes_text (storage), &folder->identity.storage) != STATUS_OK)
         return false;
+    folder->identity.node_index = (uint32_t) node_index;
     folder->ready = strcmp (databases, "ready") == 0;
     /* Written again it must be the same to the byte, the checksum included. */
     char again[512];

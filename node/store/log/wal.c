@@ -11,6 +11,7 @@
 
 #include "node/failpoint/failpoint.h"
 #include "node/store/folder/small_file.h"
+#include "schemas/runtime/digits.h"
 
 /* At most `len` bytes, less at the end of the file; -1: errno tells. */
 static ssize_t read_block (int fd, uint8_t *block, size_t len)
@@ -74,8 +75,8 @@ enum status wal_list (const char *dir, const char *ending, uint64_t **files, siz
     enum status status = STATUS_OK;
     while (status == STATUS_OK && (item = readdir (folder)) != NULL) {
         uint64_t number;
-        int end = 0;
-        if (sscanf (item->d_name, "%" SCNu64 "%n", &number, &end) != 1 || strcmp (item->d_name + end, ending) != 0)
+        const char *rest = digits_scan (item->d_name, "", 10, UINT64_MAX, &number);
+        if (rest == nullptr || strcmp (rest, ending) != 0)
             continue;
         uint64_t *grown = realloc (*files, (*n + 1) * sizeof **files);
         if (grown == NULL) {

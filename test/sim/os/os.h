@@ -133,8 +133,10 @@ void os_heap_discard (struct os_process *process);
 /* ---- system.c */
 /* A machine has the address 192.0.2.N and the name machine-N. OS_MACHINES: there is no such host. */
 uint32_t os_machine_at (const char *host);
-#define OS_ADDRESS "192.0.2.%u"
-#define OS_HOST_NAME "machine-%u"
+#define OS_ADDRESS_PREFIX "192.0.2."
+#define OS_ADDRESS OS_ADDRESS_PREFIX "%u"
+#define OS_HOST_NAME_PREFIX "machine-"
+#define OS_HOST_NAME OS_HOST_NAME_PREFIX "%u"
 
 static inline int os_error (int number)
 {

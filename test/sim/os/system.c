@@ -9,6 +9,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "schemas/runtime/digits.h"
 #include "test/sim/os/os.h"
 
 #define PAGE_BYTES 4096
@@ -62,10 +63,11 @@ SIMULATED (int, crypto_pwhash_str_alg, char out[crypto_pwhash_STRBYTES], const c
 
 uint32_t os_machine_at (const char *host)
 {
-    unsigned machine = OS_MACHINES;
-    if (sscanf (host, OS_HOST_NAME, &machine) == 1 && machine < OS_MACHINES && !os.machines[machine].name_fails)
-        return machine;
-    return sscanf (host, OS_ADDRESS, &machine) == 1 && machine < OS_MACHINES ? machine : OS_MACHINES;
+    uint64_t machine = 0;
+    if (digits_scan (host, OS_HOST_NAME_PREFIX, 10, OS_MACHINES - 1, &machine) != nullptr)
+        return os.machines[machine].name_fails ? OS_MACHINES : (uint32_t) machine;
+    return digits_scan (host, OS_ADDRESS_PREFIX, 10, OS_MACHINES - 1, &machine) != nullptr ? (uint32_t) machine
+                                                                                           : OS_MACHINES;
 }
 
 SIMULATED (int, getaddrinfo, const char *host, const char *port UNUSED, const struct addrinfo *hints UNUSED,

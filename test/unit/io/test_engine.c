@@ -11,6 +11,7 @@
 #include <sys/resource.h>
 
 #include "node/failpoint/failpoint.h"
+#include "schemas/runtime/digits.h"
 #include "test/support/engine_fixture.h"
 
 static struct fixture fixture; /* large; one test at a time */
@@ -352,8 +353,8 @@ static void *open_in_thread (void *config)
 
 static bool connects (const char *endpoint)
 {
-    unsigned port = 0;
-    assert_int_equal (sscanf (endpoint, "tcp://127.0.0.1:%u", &port), 1);
+    uint64_t port = 0;
+    assert_true (digits_parse (endpoint, "tcp://127.0.0.1:", UINT16_MAX, &port));
     struct sockaddr_in address = {
         .sin_family = AF_INET, .sin_port = htons ((uint16_t) port), .sin_addr = {htonl (INADDR_LOOPBACK)}};
     int fd = socket (AF_INET, SOCK_STREAM, 0);

@@ -14,6 +14,7 @@
 #include "router/front/front.h"
 #include "router/front/safe_socket.h"
 #include "router/front/zap.h"
+#include "schemas/runtime/digits.h"
 #include "test/support/front_fixture.h"
 
 static void answer (struct front *front, const struct front_request *request, const char *body)
@@ -226,10 +227,10 @@ static void test_safe_socket__has_every_bound (void **state)
 static int raw_connect (const struct front *front)
 {
     int fd = socket (AF_INET, SOCK_STREAM, 0);
-    const char *colon = strrchr (front_endpoint (front), ':');
-    struct sockaddr_in address = {.sin_family = AF_INET,
-        .sin_port = htons ((uint16_t) atoi (colon + 1)),
-        .sin_addr = {.s_addr = htonl (INADDR_LOOPBACK)}};
+    uint64_t port = 0;
+    assert_true (digits_parse (strrchr (front_endpoint (front), ':'), ":", UINT16_MAX, &port));
+    struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons ((uint16_t) port), .sin_addr = {.s_addr = htonl (INADDR_LOOPBACK)}};
     assert_int_equal (connect (fd, (struct sockaddr *) &address, sizeof address), 0);
     struct timeval patience = {.tv_sec = 60};
     setsockopt (fd, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);

@@ -4,6 +4,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "schemas/runtime/digits.h"
 #include "test/support/store_fixture.h"
 
 static void put (struct store_batch *batch, const char *key, const char *value)
@@ -491,7 +492,9 @@ int main (int argc, char **argv)
         return fixture_die ();
     }
     if (argc == 5 && strcmp (argv[1], "import") == 0) {
-        import_and_leave (argv[2], argv[3], atoi (argv[4]));
+        uint64_t point = 0;
+        assert_true (digits_parse (argv[4], "", INT32_MAX, &point));
+        import_and_leave (argv[2], argv[3], (int) point);
         return fixture_die ();
     }
     const struct CMUnitTest tests[] = {

@@ -13,13 +13,14 @@
 
 #include "node/transport/transport_strangers.h"
 #include "router/front/safe_socket.h"
+#include "schemas/runtime/digits.h"
 #include "test/support/transport_fixture.h"
 
 /* Connects, and says nothing. */
 static int stand_at (const char *endpoint)
 {
-    unsigned port;
-    assert_int_equal (sscanf (endpoint, "tcp://127.0.0.1:%u", &port), 1);
+    uint64_t port = 0;
+    assert_true (digits_parse (endpoint, "tcp://127.0.0.1:", UINT16_MAX, &port));
     struct sockaddr_in to = {
         .sin_family = AF_INET, .sin_port = htons ((uint16_t) port), .sin_addr.s_addr = htonl (INADDR_LOOPBACK)};
     int fd = socket (AF_INET, SOCK_STREAM, 0);
