@@ -1,36 +1,39 @@
-"""Lays out a release's tests and programs around what today's tree publishes.
+"""Lays out the last release's tests around what today's tree publishes.
 
 From the release: its tests, examples, scenarios and manual.
-From today: the programs, the library and its headers, the scripts, the choice of free ports, the function that
-opens idle connections, and the simulator of Stripe, whose API moves on.
+From today: the programs, the library with its headers and its number, the scripts, and the simulator of Stripe, whose
+API moves on.
 """
 import io
 import re
 import shlex
-import shutil
 import subprocess
 import tarfile
 from pathlib import Path
 
+from usage import C_TESTS, FOLDER
+
 ROOT = Path(__file__).resolve().parents[2]
 
-FROM_RELEASE = ['*.md', 'client/examples', 'client/chaos/scenarios', 'client/manual', 'schemas',
-                'scripts/lib/common.sh', 'test/chaos/scenarios', 'test/cluster', 'test/compat', 'test/npm', 'test/support']
+# The selection compares these with today's.
+COMPARED = ['README.md', 'client/examples', 'client/chaos/scenarios', 'client/manual', FOLDER]
+FROM_RELEASE = [*COMPARED, 'schemas', 'scripts/lib/common.sh', 'test/npm', 'test/support']
 FROM_TODAY = ['client/include', 'router/worker/simulator', 'scripts/monitoring', 'scripts/sample']
-# The release's C tests of libmaitre. They are compiled with today's headers, as its users' programs would be.
-C_TESTS = ['library_api', 'sandbox_api']
-TEST_SUFFIXES = ('.bats', '.bash', '.mjs')
 
 
 class Error(Exception):
     pass
 
 
-def git(*words):
+def git(*words: str) -> bytes:
     return subprocess.run(['git', '-C', ROOT, *words], check=True, capture_output=True).stdout
 
 
-def has_commit(commit):
+def last_release() -> str:
+    return re.search(r'(?m)^LAST_RELEASE=(\w+)', (ROOT / 'scripts/lib/common.sh').read_text())[1]
+
+
+def has_commit(commit: str) -> bool:
     try:
         git('cat-file', '-e', f'{commit}^{{commit}}')
     except (subprocess.CalledProcessError, FileNotFoundError):
@@ -38,39 +41,39 @@ def has_commit(commit):
     return True
 
 
-def read_tests(commit):
-    """Maps the paths below test/cluster to their texts."""
-    with tarfile.open(fileobj=io.BytesIO(git('archive', f'{commit}:test/cluster'))) as archive:
-        return {member.name: archive.extractfile(member).read().decode() for member in archive if member.isfile()}
+def decode(data: bytes) -> str:
+    return data.decode(errors='surrogateescape')  # pictures too
 
 
-def read_todays_tests():
-    folder = ROOT / 'test/cluster'
-    return {str(path.relative_to(folder)): path.read_text() for path in folder.rglob('*')
-            if path.suffix in TEST_SUFFIXES}
+def read_released_files(commit: str, patches: list[dict]) -> dict[str, str]:
+    with tarfile.open(fileobj=io.BytesIO(git('archive', commit, *COMPARED))) as archive:
+        files = {member.name: decode(archive.extractfile(member).read()) for member in archive if member.isfile()}
+    for patch in patches:
+        if patch['old'] not in files.get(patch['file'], ''):
+            raise Error(f'the released {patch["file"]} does not have this text, so remove its patch: {patch["old"]}')
+        files[patch['file']] = files[patch['file']].replace(patch['old'], patch['new'])
+    return files
 
 
-def list_changed_files(commit):
-    """The files from the release that differ today, apart from those that read_todays_tests has."""
-    paths = git('diff', '--name-only', '--no-renames', '--diff-filter=DM', commit, '--', *FROM_RELEASE).decode().split()
-    return [path for path in paths if not (path.startswith('test/cluster/') and path.endswith(TEST_SUFFIXES))]
+def read_todays_files() -> dict[str, str]:
+    paths = [path for name in COMPARED for path in (ROOT / name, *(ROOT / name).rglob('*')) if path.is_file()]
+    return {str(path.relative_to(ROOT)): decode(path.read_bytes()) for path in paths}
 
 
-def use_todays_function(root, path, name):
-    """Only for a shell function that asserts nothing."""
-    function = re.compile(rf'(?ms)^{name}\(\) \{{$.*?^\}}$')
-    todays = function.search((ROOT / path).read_text())[0]
-    (root / path).write_text(function.sub(lambda _: todays, (root / path).read_text()))
+def count_failpoints(commit: str) -> int:
+    """How many failpoints the release's sweep made act: all but those that need a corrupted folder."""
+    header = git('show', f'{commit}:node/failpoint/failpoint_points.h').decode()
+    situations = re.findall(r'(?m)^POINT \(\s*\w+,\s+"[^"]+",\s+\w+,\s+"(\w+)"', header)
+    return sum(situation not in ('mend', 'rot') for situation in situations)
 
 
-def create_root(root, commit):
+def create_root(root: Path, commit: str, files: dict[str, str], library_number: str) -> None:
     root.mkdir()
-    paths = ['*.md', *git('ls-tree', '--name-only', commit, '--', *FROM_RELEASE).decode().split()]  # those that it has
-    subprocess.run(['tar', '-x', '-C', root], input=git('archive', commit, *paths), check=True)
-    use_todays_function(root, 'scripts/lib/common.sh', 'port_base')  # its tests share this computer's ports with today's
-    use_todays_function(root, 'test/cluster/descriptors.bats', 'take_all')  # the release's is too slow on a busy computer
+    subprocess.run(['tar', '-x', '-C', root], input=git('archive', commit, *FROM_RELEASE), check=True)
+    for path, text in files.items():
+        text = re.sub(r'(libmaitre(?:\.so\.)?)\d+', rf'\g<1>{library_number}', text)
+        (root / path).write_bytes(text.encode(errors='surrogateescape'))
     for path in FROM_TODAY:
-        shutil.rmtree(root / path, ignore_errors=True)  # its README
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).symlink_to(ROOT / path)
     for script in (ROOT / 'scripts').iterdir():
@@ -80,16 +83,14 @@ def create_root(root, commit):
             wrapper.chmod(0o755)
 
 
-def link_entries(source, target, but):
+def link_entries(source: Path, target: Path, but: list[str]) -> None:
     target.mkdir()
     for entry in source.iterdir():
         if entry.name not in but:
             (target / entry.name).symlink_to(entry)
 
 
-def create_build(build, today, commit):
-    if not (today / 'tools').is_dir():
-        raise Error(f'{today} is no build with tests: run scripts/test --fast, or name one with --bin')
+def create_build(build: Path, today: Path, commit: str) -> None:
     link_entries(today, build, but=['npm', 'tools'])
     link_entries(today / 'tools', build / 'tools', but=C_TESTS)
     packages = today / f'npm-{commit}'  # kept for the next run
@@ -97,7 +98,8 @@ def create_build(build, today, commit):
     (build / 'npm').symlink_to(packages)
 
 
-def compile_test(name, root, build):
+def compile_test(name: str, root: Path, build: Path) -> None:
+    """With today's headers, as the programs of the release's users would be."""
     library = (build / 'client/src').resolve()
     cache = (build / 'CMakeCache.txt').read_text()
     compiler = re.search(r'(?m)^CMAKE_C_COMPILER:\w+=(.*)', cache)[1]
@@ -110,20 +112,14 @@ def compile_test(name, root, build):
         raise Error(f"the released {name}.c does not build with today's library:\n{compiled.stderr}")
 
 
-def create(folder, commit, today, tests):
-    """Returns the root and the build folder in which these tests can run."""
+def create(folder: Path, commit: str, files: dict[str, str], today: Path, c_tests: list[str]) -> tuple[Path, Path]:
+    """Returns the root and the build folder in which the released tests can run."""
+    library = today / 'client/src/libmaitre.so'
+    if not (today / 'tools').is_dir() or not library.is_symlink():
+        raise Error(f'{today} is no build with tests: run scripts/test --fast, or name one with --bin')
     root, build = folder / 'root', folder / 'bin'
-    create_root(root, commit)
+    create_root(root, commit, files, library.readlink().name.split('.')[2])
     create_build(build, today, commit)
-    for name in C_TESTS:
-        if any(name in test.code for test in tests):
-            compile_test(name, root, build)
+    for name in c_tests:
+        compile_test(name, root, build)
     return root, build
-
-
-def apply_patch(root, patch):
-    path = root / 'test/cluster' / patch['file']
-    text = path.read_text()
-    if patch['old'] not in text:
-        raise Error(f'{patch["file"]} does not have this text, so remove its patch: {patch["old"]}')
-    path.write_text(text.replace(patch['old'], patch['new']))
