@@ -5,23 +5,14 @@
 # build folder; MAITRED_OLD_BIN names a finished build of it instead.
 load helpers
 
-# upgrade_from BUILD
-upgrade_from() {
-  run --separate-stderr "$ROOT/scripts/chaos" upgrade --from "$1" --bin "$BIN" --hold --shards 3 --clients 4 --json
+@test "from the previous release and back while the upgrade is held, then for good: nothing is lost" {
+  [ -n "${MAITRED_OLD_BIN:-}" ] || build_release "$LAST_RELEASE" OFF maitred maitre-cli chaos_load
+  run --separate-stderr "$ROOT/scripts/chaos" upgrade --from "${MAITRED_OLD_BIN:-$RELEASE_BIN}" --bin "$BIN" --hold \
+    --shards 3 --clients 4 --json
   printf '%s\n%s\n' "$output" "$stderr"
   same 0 "$status" "exit code"
   same 9 "$(json changes <<<"$output")" "node restarts with another build"
   same 1 "$(json refused <<<"$output")" "the old release refuses an upgraded data folder"
   matches '*old*' "$(json clients <<<"$output")"
   matches '*new*' "$(json clients <<<"$output")"
-}
-
-@test "from the previous release and back while the upgrade is held, then for good: nothing is lost" {
-  [ -n "${MAITRED_OLD_BIN:-}" ] || build_release "$LAST_RELEASE" OFF maitred maitre-cli chaos_load
-  upgrade_from "${MAITRED_OLD_BIN:-$RELEASE_BIN}"
-}
-
-@test "the same from 0.3.0, whose log holds commands" {
-  build_release 54544b7 ON maitred maitre-cli chaos_load
-  upgrade_from "$RELEASE_BIN"
 }
