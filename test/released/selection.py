@@ -19,8 +19,13 @@ LEFT_OUT = {
         r'|\bscripts/(lib|packaging|site|check|quickstart|optimise)\b',
 }
 
-# In these suites, tests build on what earlier ones left behind. So a test runs with all that come before it.
-ORDERED_SUITES = ('grow', 'replace', 'wedding')
+# From the named test on, the tests of these suites build on what the earlier ones left behind, and so run with them.
+ORDERED_FROM = {
+    'grow': 'a fourth node joins, takes its share and leaves again under load',
+    'replace': 'a wiped node under load: refused, replaced, and from then on it counts',
+    'wedding': 'every call, every error, and the page with the keys',
+    'worker': 'scripts/cluster starts a worker where it is configured',
+}
 
 
 @cache
@@ -54,6 +59,7 @@ def find_left_out(released: Tree, suite: str, name: str) -> str:
 def choose(released: Tree, today: Tree, suite: str, listed: set[str]) -> dict[str, dict[str, str]]:
     """For each tier that has any, the tests to run and why. `listed` names those that are expected to fail."""
     names, was_long = list(released.suite(suite).tests), released.suite(suite).long_tests
+    first_ordered = names.index(ORDERED_FROM[suite]) if suite in ORDERED_FROM else len(names)
     tiers = {}
     for name in names:
         why = 'exceptions.toml lists it' if name in listed else find_difference(released, today, suite, name)
@@ -61,7 +67,7 @@ def choose(released: Tree, today: Tree, suite: str, listed: set[str]) -> dict[st
             continue
         is_long = name in was_long or name in today.suite(suite).long_tests
         chosen = tiers.setdefault('long' if is_long else 'standard', {})
-        for earlier in names[:names.index(name)] if suite in ORDERED_SUITES else []:
+        for earlier in names[first_ordered:names.index(name)]:
             if (name in was_long or earlier not in was_long) and not find_left_out(released, suite, earlier):
                 chosen.setdefault(earlier, 'a later test builds on it')
         chosen[name] = why

@@ -136,7 +136,9 @@ class Selection(unittest.TestCase):
         self.assertEqual(choose(listed=[READS]), {'standard': [READS]})
 
     def test_a_test_of_an_ordered_suite_runs_with_those_before_it(self):
-        with mock.patch.object(selection, 'ORDERED_SUITES', ['inn']):
+        with mock.patch.dict(selection.ORDERED_FROM, inn=READS):
+            self.assertEqual(choose((HTTP, 'v1', 'v2')), {'long': [READS, CALLS]})
+        with mock.patch.dict(selection.ORDERED_FROM, inn=BOOKS):
             self.assertEqual(choose((PAGE, 'rooms', 'units')), {'standard': [BOOKS, READS]})
             self.assertEqual(choose((HTTP, 'v1', 'v2')), {'long': [BOOKS, READS, CALLS]})
 
@@ -224,9 +226,7 @@ class History(unittest.TestCase):
             self.assertIn(f'# skip commit {COMMIT} is not in the git history', skipped.stdout)
 
     @unittest.skipUnless(checkout.has_commit(COMMIT), 'released_history says why')
-    def test_the_release_has_the_ordered_suites_and_its_failpoints_are_counted(self):
-        suites = Tree(checkout.read_released_files(COMMIT, [])).suites()
-        self.assertLessEqual(set(selection.ORDERED_SUITES), set(suites))
+    def test_all_failpoints_of_the_release_are_counted(self):
         header = checkout.git('show', f'{COMMIT}:node/failpoint/failpoint_points.h').decode()
         self.assertEqual(checkout.count_failpoints(COMMIT),
                          header.count('\nPOINT (') - header.count('"mend",') - header.count('"rot",'))
