@@ -98,6 +98,12 @@ def create_build(build: Path, today: Path, commit: str) -> None:
     (build / 'npm').symlink_to(packages)
 
 
+def build_site(today: Path) -> None:
+    """Or each suite with a gateway would build one in its temporary folder."""
+    if (today / 'tools').is_dir() and not (today / 'site/index.html').is_file():
+        subprocess.run([ROOT / 'scripts/site', '--bin', today])  # a gateway also runs without it
+
+
 def compile_test(name: str, root: Path, build: Path) -> None:
     """With today's headers, as the programs of the release's users would be."""
     library = (build / 'client/src').resolve()
