@@ -258,7 +258,7 @@ static bool hear (struct shard *shard, const struct maitred_feed_event *event)
     struct maitred_feed_event sold = *event;
     struct heard heard = {.worker = worker, .shard = shard->number, .event = event, .add = add, .to = shard};
     shard->unsaved++;
-    if (event->kind == MAITRED_FEED_KIND_WORK && event->has_first) { /* how a whole shard's feed has `sold` */
+    if (event->kind == MAITRED_FEED_KIND_WORK && event->has_first) { /* how a node of 0.6.0 sends `sold` */
         sold.kind = MAITRED_FEED_KIND_SOLD;
         heard.event = &sold;
     } else if (event->kind == MAITRED_FEED_KIND_WORK) {

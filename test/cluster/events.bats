@@ -86,7 +86,7 @@ in_order() { jq -es 'group_by(.shard) | all(.[]; map(.seq) == [range(1; length +
   matches '*reservation * confirmed: slot 5, 1 x Attic, *Ann Daly*' "$(cat "$BATS_TEST_TMPDIR/line")"
   token=$(user_token carl)
   as "$token" refused 7 NOT_YOURS call events.Read "{\"about\":\"$provider\",\"all\":true}"
-  same '["provider","offer"]' "$(as "$token" call call events.Read "{\"about\":\"$provider\",\"oldest\":true}" | jq -c '[.events[].kind]')"
+  same '["provider","offer","sold"]' "$(as "$token" call call events.Read "{\"about\":\"$provider\",\"oldest\":true}" | jq -c '[.events[].kind]')"
 }
 
 @test "a cursor that is none, or another cluster's, is refused with the reason" {

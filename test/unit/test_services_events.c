@@ -229,13 +229,15 @@ static void test_services_events__a_reader_sees_what_is_his (void **state)
     assert_refused (read_as (w, &ben, &request), STATUS_PERMISSION_DENIED, "NOT_YOURS");
     request.has_customer = false;
     assert_int_equal (read_as (w, &ann, &request), STATUS_OK);
-    assert_int_equal (reply.events_count, 3);
-    assert_true (id_equal (&reply.events[2].entity, &anns));
+    assert_int_equal (reply.events_count, 4);
+    assert_true (id_equal (&reply.events[3].entity, &anns));
     assert_int_equal (read_as (w, &ben, &request), STATUS_OK);
-    assert_int_equal (reply.events_count, 2); /* what is for sale is public, but not who changed it */
+    assert_int_equal (reply.events_count, 3); /* what is for sale is public, but not who changed it */
     assert_int_equal (reply.events[1].kind, FEED_KIND_OFFER);
     assert_false (reply.events[1].has_actor);
     assert_false (reply.events[1].has_request);
+    assert_int_equal (reply.events[2].kind, FEED_KIND_SOLD);
+    assert_false (reply.events[2].has_actor || reply.events[2].has_customer);
     request.about = anns;
     assert_int_equal (read_as (w, &ben, &request), STATUS_OK);
     assert_int_equal (reply.events_count, 0);
@@ -336,7 +338,7 @@ static void test_services_events__what_was_sold_is_public_and_who_bought_it_is_n
     (void) state;
 }
 
-static void test_services_events__requests_of_earlier_releases_never_receive_the_kind_sold (void **state)
+static void test_services_events__a_request_without_kinds_receives_sold (void **state)
 {
     struct world *w = new_world ();
     struct principal admin = world_admin ();
@@ -344,12 +346,12 @@ static void test_services_events__requests_of_earlier_releases_never_receive_the
     world_take (w, &admin, RESERVE_MODE_BOOK, &offer, 3, 1);
     struct events_read_request request = {.about = provider, .has_oldest = true, .oldest = true};
     assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
-    assert_int_equal (reply.events_count, 3);
-    assert_int_equal (reply.events[2].kind, FEED_KIND_RESERVATION);
+    assert_int_equal (reply.events_count, 4);
+    assert_range (&reply.events[2], FEED_KIND_SOLD, 3, 3);
     request.has_all = request.all = true;
     assert_int_equal (read_as (w, &admin, &request), STATUS_OK);
     assert_int_equal (reply.events_count, 4); /* the numbers have no gap */
-    assert_range (&reply.events[2], FEED_KIND_WORK, 3, 3);
+    assert_range (&reply.events[2], FEED_KIND_SOLD, 3, 3);
     assert_false (reply.has_more);
     world_close (w);
     (void) state;
@@ -552,7 +554,7 @@ int main (void)
         cmocka_unit_test (test_services_events__a_reader_sees_what_is_his),
         cmocka_unit_test (test_services_events__strangers_hear_what_is_free_again_and_not_whose_it_was),
         cmocka_unit_test (test_services_events__what_was_sold_is_public_and_who_bought_it_is_not),
-        cmocka_unit_test (test_services_events__requests_of_earlier_releases_never_receive_the_kind_sold),
+        cmocka_unit_test (test_services_events__a_request_without_kinds_receives_sold),
         cmocka_unit_test (test_services_events__sold_waits_for_cluster_version_3),
         cmocka_unit_test (test_services_events__couriers_hear_of_the_orders_of_their_provider),
         cmocka_unit_test (test_services_events__an_answer_names_its_place),

@@ -122,7 +122,10 @@ static void check_event (uint32_t shard, struct work_feed *feed, const struct fe
 {
     uint8_t encoded[FEED_EVENT_ENCODED_MAX];
     size_t len;
-    if (codec_encode (&feed_event_type, event, encoded, sizeof encoded, &len) != STATUS_OK)
+    struct feed_event same = *event;
+    if (event->kind == FEED_KIND_WORK && event->has_first) /* how the frozen rules of version 3 show it */
+        same.kind = FEED_KIND_SOLD;
+    if (codec_encode (&feed_event_type, &same, encoded, sizeof encoded, &len) != STATUS_OK)
         sim_fail ("shard %u: event %lu does not encode", shard, (unsigned long) event->seq);
     uint64_t hash = checksum64 (event->seq, bytes_of (encoded, len)) | 1, *seen = hash_of (feed, event->seq);
     if (*seen != 0 && *seen != hash)

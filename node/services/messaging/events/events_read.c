@@ -70,13 +70,9 @@ static bool wants_visible (const struct events_read_request *request)
     return request->has_visible && request->visible;
 }
 
-/* Programs of earlier releases cannot decode the kind `sold`, so no request of theirs may receive it. */
 static uint64_t kinds_of (const struct events_read_request *request)
 {
-    bool whole_shard = request->has_all && request->all;
-    uint64_t kinds = 0;
-    if (!request->has_kinds)
-        return wants_visible (request) || whole_shard ? UINT64_MAX : ~(UINT64_C (1) << FEED_KIND_SOLD);
+    uint64_t kinds = request->has_kinds ? 0 : UINT64_MAX;
     for (size_t i = 0; i < request->kinds_count; i++)
         kinds |= UINT64_C (1) << request->kinds[i];
     return kinds;
@@ -159,10 +155,6 @@ static uint64_t collect (struct service_call *call, struct reading *reading, uin
             call->arena->used = before;
             continue;
         }
-        /* A reader of the whole shard relies on numbers without gaps, and ignores `work` unless it is the worker. */
-        if (event->kind == FEED_KIND_SOLD && !reading->request->has_kinds && !wants_visible (reading->request))
-            event->kind = FEED_KIND_WORK;
-        event->seq = events_number_published (call, next);
         event->has_cursor = true;
         event->cursor = events_cursor (call, next + 1);
         if (!service_page_room (&reading->page, reply->events_count, call->arena->used - before))
