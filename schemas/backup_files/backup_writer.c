@@ -159,14 +159,12 @@ enum status backup_writer_end (struct backup_writer *writer, struct backup_error
     return close_file (writer, error);
 }
 
-/* A backup that needs nothing of format 2 stays readable for earlier releases. */
 static enum status write_manifest (
     struct backup_writer *writer, const struct backup_manifest *manifest, struct backup_error *error)
 {
     uint8_t *out = writer->manifest;
     size_t len = 0;
-    bool extended = manifest->has_encrypted_to || manifest->has_webhook_key || manifest->has_origin;
-    memcpy (out, extended ? BACKUP_MAGIC_2 : BACKUP_MAGIC, BACKUP_MAGIC_LEN);
+    memcpy (out, BACKUP_MAGIC_2, BACKUP_MAGIC_LEN);
     if (codec_encode (&backup_manifest_type, manifest, out + BACKUP_MAGIC_LEN, BACKUP_MANIFEST_ENCODED_MAX, &len) !=
         STATUS_OK)
         return backup_fail (error, STATUS_INTERNAL, "the backup has a value that its manifest cannot hold");
