@@ -15,7 +15,7 @@ teardown() { show_logs; }
 # Where is_sample is true, site/browser.mjs runs only the tests that are marked as samples.
 browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
-@test "the frame: addresses, link previews, amounts and old links" { browse frame; }
+@test "the frame: addresses, link previews, logins and amounts" { browse frame; }
 @test "refusals in words, whole values and destructive buttons" { browse words; }
 
 @test "a restaurant's guests: tables, the menu and orders" { browse restaurant_guests; }

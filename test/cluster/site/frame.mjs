@@ -20,10 +20,10 @@ task ("a business's address has its title and description in the HTML, as text",
   for (const [path, status] of Object.entries (statuses)) assert.equal ((await fetch (url + path)).status, status, path);
 }, { sample: true });
 
-task ("an old link leads through the login to its page, and a login never leads to another site", async () => {
+task ("a link leads through the login to its page, and a login never leads to another site", async () => {
   const { login } = await account ();
   const { id } = await api ("POST", "/v1/providers", { kind: "hotel", name: "Seaview" });
-  const page = await visit (`/#/desk/${id}`);
+  const page = await visit (`/staff/${id}`);
   await page.getByLabel ("Login").fill (login);
   await page.getByLabel ("Password").fill (password);
   await checkPage (page, "login");

@@ -8,7 +8,6 @@ import { read } from "./api/client";
 import { logouts } from "./api/login-change";
 import { App } from "./app/app";
 import { isEmbedded } from "./app/embedded";
-import { followOldLink } from "./app/old-links";
 import { openOutsideLinksInTabs } from "./app/outside";
 import { routes, staffRoutes } from "./app/routes";
 import { Broken, preload } from "./app/routing";
@@ -32,7 +31,6 @@ try {
   const [session] = await Promise.all([
     read("/v1/session", {}),
     loadLanguage(preferredLanguage()),
-    followOldLink(),
     loadStaffWordings(),
   ]);
   render(
