@@ -241,12 +241,9 @@ static json_t *result_schema (const struct web_route *route)
     json_decref (schema);
     schema = map_schema (route->reply);
     json_t *token = json_object_get (json_object_get (schema, "properties"), "page_token");
-    if (token == NULL) { /* released descriptions have it for every list, also those that are always one page */
-        token = json_pack ("{s:s}", "type", "string");
-        add (json_object_get (schema, "properties"), "page_token", token);
-    }
-    add (token, "description",
-        json_string ("The token of the next page; absent on the last page. The Link header has the full URL."));
+    if (token != NULL)
+        add (token, "description",
+            json_string ("The token of the next page; absent on the last page. The Link header has the full URL."));
     json_t *required = json_pack ("[s]", route->result);
     for (uint32_t i = 0; i < route->reply->codec->field_count; i++) {
         const struct web_field *web = &route->reply->fields[i];
