@@ -1,5 +1,5 @@
 # The programs behind `maitre chaos` and scripts/chaos. README.md describes the folders.
-# Their paths in a build folder and in an installation are released, so they stay in test/chaos, test/support and tools.
+# They find each other, also in the build of another release, in test/chaos, test/support and tools.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/chaos)
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/support)
 

@@ -63,7 +63,7 @@ static void answered (struct maitre *client, uint64_t number, const struct maitr
     }
 }
 
-/* Older releases do not ask the system shard, and the auth service can answer without storing an outcome. */
+/* A write to the system shard or the auth service can be answered without storing an outcome. */
 static bool has_outcome (const struct method *method)
 {
     return method != NULL && method->class == METHOD_WRITE && strncmp (method->name, "auth.", 5) != 0;

@@ -116,7 +116,6 @@ struct runner_points {
     uint32_t set, unsure; /* unsure: the command that changes it has not succeeded */
     uint32_t changing;    /* the point of that command */
     pid_t pid;            /* of that command; 0: none */
-    bool missing;         /* its build has no such points */
 };
 
 /* ---- steps */
@@ -267,8 +266,6 @@ const char *runner_joint_choose (const struct runner *runner, const struct scrip
 void runner_joint_advance (struct runner *runner);
 /* Clears all failpoints, and waits for that. */
 void runner_joint_close (struct runner *runner);
-/* Whether a node has answered that its build has no such failpoint. */
-bool runner_joint_lacks_points (const struct runner *runner);
 
 /* ---- runner_steps.c */
 bool runner_steps_open (struct runner *runner);

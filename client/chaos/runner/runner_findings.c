@@ -298,8 +298,6 @@ static void describe_missed (
         describe (finding, ". Check the spelling, and that exactly one provider has that name");
     else if (awaits_output)
         describe (finding, ". Compare the text with command.log, and check that the command flushes its output");
-    else if (script_is_joint (&step->line->fault.target) && runner_joint_lacks_points (runner))
-        describe (finding, ". This fault needs the failpoints of release 0.5.0 or later");
     else if (runner->main != NULL && runner->main->line->kind == SCRIPT_RUN && !runner->main->terminated)
         describe (finding, ". To start a short command again and again, use 'repeat' instead of 'run'");
 }

@@ -9,7 +9,6 @@
 #include "client/chaos/runner/runner.h"
 
 #define POINTS (2 * SCRIPT_JOINT_STEPS)
-#define NOT_FOUND 3 /* an exit status of maitre */
 
 static const char *const names[POINTS] = {"coordinator.prepare", "coordinator.vote", "coordinator.decision",
     "participant.prepare", "participant.vote", "participant.decision"};
@@ -38,14 +37,6 @@ static bool may_kill (const struct nemesis_node *node)
     return node->owner < 0;
 }
 
-bool runner_joint_lacks_points (const struct runner *runner)
-{
-    for (uint32_t node = 1; node <= runner->nemesis.options.nodes; node++)
-        if (runner->points[node].missing)
-            return true;
-    return false;
-}
-
 const char *runner_joint_choose (const struct runner *runner, const struct script_target *target, uint32_t *set)
 {
     const struct nemesis *run = &runner->nemesis;
@@ -55,8 +46,7 @@ const char *runner_joint_choose (const struct runner *runner, const struct scrip
             return NULL;
         }
     }
-    return runner_joint_lacks_points (runner) ? "a node's build had no failpoint for that step"
-                                              : "no booking of providers on different shards had reached that step";
+    return "no booking of providers on different shards had reached that step";
 }
 
 static pid_t start_command (struct nemesis *run, uint32_t node, uint32_t point, bool on)
@@ -85,11 +75,10 @@ static bool settle_node (struct runner *runner, struct nemesis_node *node, uint3
     int code = points->pid != 0 ? nemesis_wait (points->pid, 0) : -1;
     if (code >= 0) {
         points->pid = 0;
-        points->missing = code == NOT_FOUND;
         points->unsure &= code == 0 ? ~points->changing : ~0U;
     }
     uint32_t wrong = (points->set ^ wanted) | points->unsure;
-    if (wrong == 0 || points->missing || node->state == NODE_DOWN)
+    if (wrong == 0 || node->state == NODE_DOWN)
         return true;
     if (points->pid == 0) {
         points->changing = 1U << __builtin_ctz (wrong);

@@ -60,17 +60,14 @@ bool runner_upgrade_begin (struct runner *runner, struct runner_step *step)
     return true;
 }
 
-/* An older build may not have one of the metrics. */
 static bool has_recovered (struct nemesis *run, uint32_t node)
 {
     static const char *const metrics[] = {"replicas_behind", "suspect_replicas", "quarantined_replicas"};
     if (run->nodes[node].state != NODE_RUNNING || !nemesis_node_ready (run, node))
         return false;
-    for (size_t i = 0; i < sizeof metrics / sizeof metrics[0]; i++) {
-        uint64_t count = nemesis_metric (run, node, metrics[i]);
-        if (count != 0 && count != UINT64_MAX)
+    for (size_t i = 0; i < sizeof metrics / sizeof metrics[0]; i++)
+        if (nemesis_metric (run, node, metrics[i]) != 0)
             return false;
-    }
     return true;
 }
 
