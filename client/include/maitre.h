@@ -44,6 +44,7 @@
  *  4. maitre_fd stays readable as long as maitre_process has work to do (it is level-triggered).
  *  5. No data from a node can crash the caller. A message that is not a valid reply is dropped, and the call
  *     continues.
+ *  6. A reply may have values of enumerations that this library does not know, and longer lists than its schemas allow.
  */
 #ifndef MAITRE_H
 #define MAITRE_H
@@ -76,10 +77,11 @@ MAITRE_API const char *maitre_version (void);
 /* The same, to compare with MAITRE_HEADER_VERSION. */
 MAITRE_API uint32_t maitre_version_number (void);
 
-/* Internal. The library checks the fields of a program that has this symbol more strictly than those of older ones. */
-extern MAITRE_API __attribute__ ((weak)) const uint32_t maitre_header_version;
-#ifndef MAITRE_BUILDING_LIBRARY
-const uint32_t maitre_header_version = MAITRE_HEADER_VERSION;
+/* Marks an enumeration whose values come from the cluster, and so can be newer than this header. */
+#if defined __cplusplus && __cplusplus >= 201103L
+#define MAITRE_OPEN : int
+#else
+#define MAITRE_OPEN
 #endif
 
 /* ---- basic types */
@@ -392,74 +394,24 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_refresh (struct maitre *
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_logout (
     struct maitre *client, const struct maitre_session *session);
 
-/* ---- enumerations that <maitred.h> shares with <maitre_legacy.h>. <maitred.h> has all their values and names. */
+/* ---- enumerations of the functions below and of maitre_table. <maitred.h> has all their values and names. */
 
-enum maitre_provider_kind {
-    MAITRE_HOTEL = 1,
-    MAITRE_RESTAURANT = 2,
-    MAITRE_BAND = 3,
-    MAITRE_SPORTS_CLUB = 4,
-    MAITRE_CONFERENCE_HALL = 5,
-    MAITRE_OTHER_PROVIDER = 15
-};
-enum maitre_offer_kind {
-    MAITRE_ROOM = 1,
-    MAITRE_DISH = 2,
-    MAITRE_SPORT = 3,
-    MAITRE_HALL = 4,
-    MAITRE_BAND_SLOT = 5,
-    MAITRE_TABLE = 6,
-    MAITRE_SLOT = 7,
-    MAITRE_SEAT = 8,
-    MAITRE_QUOTA = 9,
-    MAITRE_OTHER_OFFER = 15
-};
-enum maitre_bucket_kind {
+/* clang-format off */
+enum maitre_bucket_kind MAITRE_OPEN {
     MAITRE_BUCKET_SLOT = 1,
     MAITRE_BUCKET_POOL = 2,
     MAITRE_BUCKET_NIGHT = 3,
     MAITRE_BUCKET_HOUR = 4
 };
-#if defined __cplusplus && __cplusplus >= 201103L
-/* Without a type of its own, it could not hold the further modes of <maitred.h> in C++. */
-enum maitre_mode : int { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
-#else
-enum maitre_mode { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
-#endif
-enum maitre_reserve_state {
+enum maitre_mode MAITRE_OPEN { MAITRE_HOLD = 1, MAITRE_BOOK = 2 };
+enum maitre_reserve_state MAITRE_OPEN {
     MAITRE_HELD = 1,
     MAITRE_CONFIRMED = 2,
     MAITRE_RELEASED = 3,
     MAITRE_EXPIRED = 4,
     MAITRE_CANCELLED_RESERVATION = 5
 };
-enum maitre_order_state {
-    MAITRE_ORDER_PLACED = 1,
-    MAITRE_ORDER_ACCEPTED = 2,
-    MAITRE_ORDER_DECLINED = 3,
-    MAITRE_ORDER_CANCELLED = 4,
-    MAITRE_ORDER_EXPIRED = 5,
-    MAITRE_ORDER_PREPARING = 6,
-    MAITRE_ORDER_READY = 7,
-    MAITRE_ORDER_IN_TRANSIT = 8,
-    MAITRE_ORDER_COLLECTED = 9,
-    MAITRE_ORDER_DELIVERED = 10,
-    MAITRE_ORDER_FAILED = 11,
-    MAITRE_ORDER_RETURNED = 12
-};
-enum maitre_order_event {
-    MAITRE_ACCEPT = 1,
-    MAITRE_DECLINE = 2,
-    MAITRE_CANCEL = 3,
-    MAITRE_PREPARE = 4,
-    MAITRE_READY = 5,
-    MAITRE_PICK_UP = 6,
-    MAITRE_COLLECT = 7,
-    MAITRE_DELIVER = 8,
-    MAITRE_FAIL = 9,
-    MAITRE_RETURN = 10,
-    MAITRE_CLAIM = 11
-};
+/* clang-format on */
 
 /* ---- dates and amounts as text */
 
@@ -488,7 +440,6 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_money_parse (
 }
 #endif
 
-#include <maitre_legacy.h>
 #include <maitre_watch.h>
 
 #endif

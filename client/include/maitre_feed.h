@@ -12,7 +12,9 @@
 extern "C" {
 #endif
 
-enum maitre_event_kind {
+/* Later releases may add kinds. Skip an event whose kind you do not know. */
+/* clang-format off */
+enum maitre_event_kind MAITRE_OPEN {
     MAITRE_PROVIDER_CHANGED = 1,
     MAITRE_OFFER_CHANGED = 2,
     MAITRE_RESERVATION_CHANGED = 3,
@@ -24,6 +26,7 @@ enum maitre_event_kind {
     MAITRE_PAYMENT_CHANGED = 9,
     MAITRE_STOCK_SOLD = 10 /* stock was taken in buckets `first` to `last`; visible to everyone */
 };
+/* clang-format on */
 
 /* Returns the name that a kind has in the HTTP API, such as "reservation", or "unknown". */
 MAITRE_API const char *maitre_event_kind_name (enum maitre_event_kind kind);
@@ -44,10 +47,10 @@ struct maitre_event {
     enum maitre_event_kind kind;
     struct maitre_id entity; /* the object that changed; fetch it if `version` is newer than your copy */
     uint64_t version;
-    uint32_t state;            /* maitre_reserve_state or maitre_order_state; offers: 1 open, 2 paused, 3 closed */
-    struct maitre_id customer; /* zero: none */
+    uint32_t state;                     /* a maitre_reserve_state, maitre_order_state or maitred_offer_state */
+    struct maitre_id customer;          /* zero: none */
     struct maitre_id actor, request_id; /* zero if the change was caused by an expiry */
-    size_t providers_count;
+    size_t providers_count;             /* if an event has more providers than fit, these are the first */
     struct maitre_id providers[MAITRE_EVENT_PROVIDERS_MAX];
     struct maitre_cursor cursor; /* the position just after this event */
     uint32_t first, last;        /* the range of buckets, for MAITRE_STOCK_FREED and MAITRE_STOCK_SOLD */
@@ -62,8 +65,8 @@ struct maitre_feed_options {
     uint32_t shard;         /* all events of this shard (from 1); for operators and API keys */
     /* If not zero, the feed has this customer's events instead, from the shard that `about` or `shard` selects. */
     struct maitre_id customer;
-    uint32_t kinds; /* bit mask of 1 << maitre_event_kind; 0: all, but with `about` not MAITRE_STOCK_SOLD */
-    bool oldest;    /* without a cursor, start at the oldest retained event instead of now */
+    uint32_t kinds;              /* bit mask of 1 << maitre_event_kind; 0: all kinds */
+    bool oldest;                 /* without a cursor, start at the oldest retained event instead of now */
     struct maitre_cursor cursor; /* resume from this position */
 };
 

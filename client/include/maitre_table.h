@@ -11,6 +11,18 @@ extern "C" {
 
 #define MAITRE_TABLE_OTHERS 4
 
+/* The reservation of a table. maitred_reserve_get returns all its fields. */
+struct maitre_reserved {
+    struct maitre_id reservation;
+    enum maitre_reserve_state state;
+    uint64_t version;
+    uint64_t total_minor;
+    char currency[4];
+    uint64_t hold_expires_ms; /* 0 unless the reservation is a hold */
+    uint64_t fee_minor;
+    bool replayed;
+};
+
 /* Zero the struct, set `size`, then set the members that you need. */
 struct maitre_table_wish {
     size_t size;               /* sizeof (struct maitre_table_wish) */

@@ -1,5 +1,4 @@
-/* Diagnostics: the outcome of a write, the status of the cluster, a handle's recent calls, and callbacks for
- * monitoring. <maitre.h> includes this header.
+/* Diagnostics: a handle's recent calls, and callbacks for monitoring. <maitre.h> includes this header.
  */
 #ifndef MAITRE_WATCH_H
 #define MAITRE_WATCH_H
@@ -11,36 +10,6 @@ extern "C" {
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wshadow" /* see <maitre.h> */
 #endif
-
-enum maitre_outcome_state {
-    MAITRE_OUTCOME_APPLIED = 1,
-    MAITRE_OUTCOME_IN_FLIGHT = 2,
-    MAITRE_OUTCOME_FENCED = 3, /* the write was not applied, and never will be */
-    MAITRE_OUTCOME_TOO_OLD = 4
-};
-struct maitre_outcome {
-    enum maitre_outcome_state state;
-    enum maitre_status status; /* the status of the original reply, if the write was applied */
-    char reason[41];
-};
-
-/* Looks up the outcome of the write with this request id. If the write never arrived, the cluster fences it, so that
- * it cannot be applied later. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_call_outcome (
-    struct maitre *client, const struct maitre_id *request_id, struct maitre_outcome *result);
-
-struct maitre_cluster {
-    struct maitre_id cluster;
-    uint32_t node; /* the node that replied */
-    char version[41];
-    uint64_t epoch, uptime_ms;
-    uint32_t shard_count, nodes, nodes_alive;
-    uint32_t leaderless; /* shards without a known leader */
-    bool healthy;
-};
-/* Fetches the cluster's status from the given node, or from any node if node is 0. */
-MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_status (
-    struct maitre *client, uint32_t node, struct maitre_cluster *result);
 
 /* ---- flight recorder: the last 256 calls of a handle */
 

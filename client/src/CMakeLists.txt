@@ -1,4 +1,4 @@
-# libmaitre.so.0 and libmaitre.a: the runtime and the generated tables are compiled in and hidden, so that users link
+# libmaitre.so.1 and libmaitre.a: the runtime and the generated tables are compiled in and hidden, so that users link
 # libzmq and libcbor alone and see maitre_ symbols only.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
@@ -43,7 +43,7 @@ endforeach()
 
 add_library(maitre SHARED ${objects})
 add_library(maitre::maitre ALIAS maitre)
-set_target_properties(maitre PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0 LINKER_LANGUAGE C
+set_target_properties(maitre PROPERTIES VERSION 1.${PROJECT_VERSION} SOVERSION 1 LINKER_LANGUAGE C
   LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/maitre.map)
 target_link_options(maitre PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/maitre.map
   -Wl,-z,nodelete) # the look-up of a host name can outlast its handle, and so a dlclose
@@ -78,7 +78,7 @@ endif()
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/maitre)
 file(RELATIVE_PATH pc_to_prefix /${CMAKE_INSTALL_LIBDIR}/pkgconfig /) # which may be deeper than lib/
 configure_file(maitre.pc.in ${CMAKE_CURRENT_BINARY_DIR}/maitre.pc @ONLY)
-# Releases only add to the interface, so this one satisfies a request for any earlier one with the same soname.
+# A program that asks for an earlier release compiles with this one.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/maitre-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(TARGETS ${installed} EXPORT maitre-targets
   LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library NAMELINK_COMPONENT development

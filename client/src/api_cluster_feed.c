@@ -21,6 +21,7 @@
 #include "schemas/generated/events.h"
 #include "schemas/runtime/feed_cursor.h"
 
+#define EVENTS_KEY 1 /* of the list in an events-read-reply */
 #define LIMIT_DEFAULT 100
 #define LIMIT_MAX 1000
 #define CURSOR_POSITIONS_MAX 256000 /* in the cursors of one page, which bounds its size with very many shards */
@@ -126,7 +127,8 @@ static void destroy (struct maitre_cluster_feed *feed)
 
 static void advance (struct maitre_cluster_feed *feed);
 
-static bool enqueue (struct maitre_cluster_feed *feed, uint32_t shard_index, struct feed_event *event)
+static bool enqueue (
+    struct maitre_cluster_feed *feed, uint32_t shard_index, const struct feed_event *event, struct bytes encoded)
 {
     if (feed->queue_count == feed->queue_size) {
         size_t size = 2 * feed->queue_size + LIMIT_DEFAULT;
@@ -136,20 +138,18 @@ static bool enqueue (struct maitre_cluster_feed *feed, uint32_t shard_index, str
         feed->queue = queue;
         feed->queue_size = size;
     }
-    uint8_t buffer[FEED_EVENT_ENCODED_MAX];
-    size_t len;
-    event->has_cursor = false;
-    void *copy = codec_encode (&feed_event_type, event, buffer, sizeof buffer, &len) == STATUS_OK ? malloc (len) : NULL;
+    void *copy = malloc (encoded.len);
     if (copy == NULL)
         return false;
     feed->queue[feed->queue_count++] = (struct queued_event){.at_ms = event->at_ms,
         .seq = event->seq,
         .shard_index = shard_index,
-        .encoded = {memcpy (copy, buffer, len), len}};
+        .encoded = {memcpy (copy, encoded.data, encoded.len), encoded.len}};
     return true;
 }
 
-static void take_events (struct source *source, struct events_read_reply *reply, const struct feed_cursor *end)
+static void take_events (
+    struct source *source, const struct events_read_reply *reply, struct bytes body, const struct feed_cursor *end)
 {
     struct maitre_cluster_feed *feed = source->feed;
     uint32_t index = (uint32_t) (source - feed->sources);
@@ -159,11 +159,13 @@ static void take_events (struct source *source, struct events_read_reply *reply,
         feed->position.next[index] = reply->events_count > 0 ? reply->events[0].seq : next;
     source->next = next;
     source->more = (reply->has_more && reply->more) || next < end->next;
+    struct bytes rest = codec_list_begin (body, EVENTS_KEY);
     for (size_t i = 0; i < reply->events_count; i++, source->queued++) {
-        if (!enqueue (feed, index, &reply->events[i])) {
+        struct bytes encoded = codec_list_next (&rest);
+        if (encoded.len == 0 || !enqueue (feed, index, &reply->events[i], encoded)) {
             source->next = reply->events[i].seq;
             source->more = true;
-            fail_without_memory (feed);
+            (encoded.len == 0 ? fail_unreadable : fail_without_memory) (feed);
             break;
         }
     }
@@ -177,20 +179,17 @@ static void take_events (struct source *source, struct events_read_reply *reply,
 
 static void take_success (struct source *source, const struct maitre_reply *reply)
 {
-    struct arena arena;
-    struct events_read_reply page;
+    void *decoded;
     struct feed_cursor end;
-    size_t size = source->limit * (sizeof (struct feed_event) + (size_t) FEED_EVENT_ARENA_MAX) + ARENA_ALIGNMENT;
-    uint8_t *memory = client_scratch (source->feed->client, size);
-    arena_init (&arena, memory, memory == NULL ? 0 : size);
-    if (memory == NULL)
+    enum maitre_status status = client_decode (&events_read_reply_type, reply->body, &decoded);
+    const struct events_read_reply *page = decoded;
+    if (status == MAITRE_RESOURCE_EXHAUSTED)
         fail_without_memory (source->feed);
-    else if (codec_decode (&events_read_reply_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, &arena,
-                 &page, NULL) != STATUS_OK ||
-             !feed_cursor_read (page.cursor, &end))
+    else if (status != MAITRE_OK || page->events_count > LIMIT_MAX || !feed_cursor_read (page->cursor, &end))
         fail_unreadable (source->feed);
     else
-        take_events (source, &page, &end);
+        take_events (source, page, bytes_of (reply->body.data, reply->body.len), &end);
+    free (decoded);
 }
 
 static void take_refusal (struct source *source, const struct maitre_reply *reply)
@@ -348,13 +347,12 @@ static bool hand_over (
 {
     struct source *source = &feed->sources[queued->shard_index];
     uint64_t *next = &feed->position.next[queued->shard_index], before = *next;
-    uint64_t memory[(FEED_EVENT_ARENA_MAX + 64) / 8];
-    struct arena arena;
-    struct feed_event event;
-    arena_init (&arena, memory, sizeof memory);
-    enum status decoded = codec_decode (
-        &feed_event_type, bytes_of (queued->encoded.data, queued->encoded.len), CODEC_STRICT, &arena, &event, NULL);
-    maitre_assert (decoded == STATUS_OK); /* enqueue encoded it */
+    void *event;
+    if (client_decode (&feed_event_type, queued->encoded, &event) != MAITRE_OK)
+        return false;
+    client_event_out (event, &out->event);
+    out->event.cursor = (struct maitre_cursor){0};
+    free (event);
     *next = source->queued == 1 ? source->next : queued->seq + 1;
     out->cursor = cluster_cursor_write (&feed->position);
     if (out->cursor == NULL) {
@@ -364,7 +362,6 @@ static bool hand_over (
     source->queued--;
     out->shard = queued->shard_index + 1;
     out->encoded = queued->encoded;
-    client_event_out (&event, &out->event);
     return true;
 }
 

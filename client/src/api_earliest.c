@@ -42,12 +42,15 @@ static bool tell (struct watch *watch, enum maitre_earliest_step step, uint32_t 
     return !watch->enough;
 }
 
-static size_t make_items (const struct maitre_earliest_wish *wanted, uint32_t bucket, struct maitre_item *items)
+static void make_items (const struct maitre_earliest_wish *wanted, uint32_t bucket, struct reserve_item *items)
 {
     for (size_t i = 0; i < wanted->offers_count; i++)
-        items[i] = (struct maitre_item){
-            .offer = wanted->offers[i], .first = bucket, .count = wanted->count, .quantity = wanted->quantity};
-    return wanted->offers_count;
+        items[i] = (struct reserve_item){.offer = client_id_in (&wanted->offers[i]),
+            .first = bucket,
+            .has_count = wanted->count > 1,
+            .count = wanted->count,
+            .has_quantity = wanted->quantity > 1,
+            .quantity = wanted->quantity};
 }
 
 /* ---- what a refusal means */
@@ -75,18 +78,21 @@ static bool bear (struct watch *watch, enum maitre_status status)
     }
 }
 
-/* A write whose outcome is not known is settled before anything else is tried. */
-static enum maitre_status settle (struct watch *watch, enum maitre_status status)
+/* Sends a write. If its outcome is not known, that is settled before anything else is tried. */
+static enum maitre_status write_settled (struct watch *watch, uint32_t method_number, const void *request)
 {
+    enum maitre_status status = client_invoke (watch->client, method_number, request, NULL, NULL, NULL);
     const struct maitre_error *error = maitre_error (watch->client);
-    struct maitre_outcome outcome;
-    struct maitre_id request_id = error->request_id;
     if (status == MAITRE_OK || !error->maybe_applied)
         return status;
-    enum maitre_status asked = maitre_call_outcome (watch->client, &request_id, &outcome);
-    if (asked != MAITRE_OK)
-        return asked;
-    return outcome.state == MAITRE_OUTCOME_APPLIED ? outcome.status : MAITRE_UNAVAILABLE;
+    struct outcome_request question = {.request_id = client_id_in (&error->request_id)};
+    struct outcome_reply outcome;
+    struct maitre_reply *reply = NULL;
+    status = client_invoke (watch->client, METHOD_NUMBER_CALL_OUTCOME, &question, NULL, &reply, &outcome);
+    if (status == MAITRE_OK)
+        status = outcome.state == OUTCOME_STATE_APPLIED ? (enum maitre_status) outcome.status : MAITRE_UNAVAILABLE;
+    maitre_reply_destroy (&reply);
+    return status;
 }
 
 /* ---- the reservation */
@@ -104,9 +110,9 @@ static void watch_own (struct watch *watch)
 
 /* Whether the reservation still has all offers at one place, which is then wanted->bucket. */
 static bool is_whole (
-    const struct maitre_earliest_wish *wanted, const struct maitre_reservation *reservation, uint32_t *bucket)
+    const struct maitre_earliest_wish *wanted, const struct reservation *reservation, uint32_t *bucket)
 {
-    bool whole = (reservation->state == MAITRE_CONFIRMED || reservation->state == MAITRE_HELD) &&
+    bool whole = (reservation->state == RESERVE_STATE_CONFIRMED || reservation->state == RESERVE_STATE_HELD) &&
                  reservation->items_count == wanted->offers_count;
     for (size_t i = 0; i < wanted->offers_count && whole; i++) {
         bool there = false;
@@ -116,7 +122,7 @@ static bool is_whole (
                              reservation->items[j].first == reservation->items[0].first);
         whole = there;
     }
-    *bucket = reservation->items_count > 0 ? reservation->items[0].first : 0;
+    *bucket = reservation->items_count > 0 ? (uint32_t) reservation->items[0].first : 0;
     return whole;
 }
 
@@ -124,21 +130,27 @@ static bool is_whole (
 static bool check_own (struct watch *watch)
 {
     struct maitre_earliest_wish *wanted = watch->wanted;
-    struct maitre_reservation now;
     if (maitre_id_is_zero (&wanted->reservation))
         return true;
-    enum maitre_status status = maitre_reserve_get (watch->client, &wanted->reservation, &now);
+    struct reserve_get_request request = {.reservation = client_id_in (&wanted->reservation)};
+    struct reserve_get_reply now;
+    struct maitre_reply *reply = NULL;
+    enum maitre_status status = client_invoke (watch->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &reply, &now);
+    bool whole = status == MAITRE_OK && is_whole (wanted, &now.reservation, &wanted->bucket);
+    bool confirmed = status == MAITRE_OK && now.reservation.state == RESERVE_STATE_CONFIRMED;
+    maitre_reply_destroy (&reply);
     if (status != MAITRE_OK && status != MAITRE_NOT_FOUND)
         return bear (watch, status);
     bool had = watch->booked;
-    watch->booked = status == MAITRE_OK && is_whole (wanted, &now, &wanted->bucket);
+    watch->booked = whole;
     if (watch->booked && !had)
         return tell (watch, MAITRE_EARLIEST_TAKEN, 0);
     if (watch->booked)
         return true;
     /* One without the other is worth nothing. */
-    if (status == MAITRE_OK && now.state == MAITRE_CONFIRMED)
-        status = settle (watch, maitre_reserve_cancel (watch->client, &wanted->reservation, NULL));
+    if (confirmed)
+        status = write_settled (
+            watch, METHOD_NUMBER_RESERVE_CANCEL, &(struct reserve_cancel_request){.reservation = request.reservation});
     if (status != MAITRE_OK && status != MAITRE_NOT_FOUND && status != MAITRE_FAILED_PRECONDITION)
         return bear (watch, status);
     bool go_on = !had || tell (watch, MAITRE_EARLIEST_LOST, 0);
@@ -152,21 +164,25 @@ static bool check_own (struct watch *watch)
 static bool take (struct watch *watch, uint32_t bucket)
 {
     struct maitre_earliest_wish *wanted = watch->wanted;
-    struct maitre_item items[OFFERS_MAX];
-    size_t count = make_items (wanted, bucket, items);
+    struct reserve_item items[OFFERS_MAX];
     uint32_t before = wanted->bucket;
     enum maitre_status status;
+    make_items (wanted, bucket, items);
     if (watch->booked) {
-        status = settle (watch, maitre_reserve_move (watch->client, &wanted->reservation, items, count, NULL));
+        struct reserve_move_request request = {
+            .reservation = client_id_in (&wanted->reservation), .items = items, .items_count = wanted->offers_count};
+        status = write_settled (watch, METHOD_NUMBER_RESERVE_MOVE, &request);
     } else {
-        struct maitre_reserve request = {.reservation = maitre_id_beside (watch->client, &wanted->offers[0]),
-            .mode = MAITRE_BOOK,
+        struct maitre_id reservation = maitre_id_beside (watch->client, &wanted->offers[0]);
+        struct reserve_create_request request = {.reservation = client_id_in (&reservation),
+            .mode = RESERVE_MODE_BOOK,
             .items = items,
-            .items_count = count,
-            .note = wanted->note};
-        status = settle (watch, maitre_reserve_create (watch->client, &request, NULL));
+            .items_count = wanted->offers_count,
+            .has_note = wanted->note.len > 0,
+            .note = bytes_of (wanted->note.data, wanted->note.len)};
+        status = write_settled (watch, METHOD_NUMBER_RESERVE_CREATE, &request);
         if (status == MAITRE_OK)
-            wanted->reservation = request.reservation;
+            wanted->reservation = reservation;
     }
     if (status == MAITRE_FAILED_PRECONDITION && is_reason (watch, "SOLD_OUT")) {
         watch->look = true; /* somebody was faster */
@@ -182,6 +198,30 @@ static bool take (struct watch *watch, uint32_t bucket)
     return tell (watch, MAITRE_EARLIEST_TAKEN, 0);
 }
 
+static enum maitre_status find_common (struct watch *watch, bool *found, uint32_t *bucket)
+{
+    const struct maitre_earliest_wish *wanted = watch->wanted;
+    struct id offers[OFFERS_MAX];
+    for (size_t i = 0; i < wanted->offers_count; i++)
+        offers[i] = client_id_in (&wanted->offers[i]);
+    struct avail_find_common_request request = {.offers = offers,
+        .offers_count = wanted->offers_count,
+        .has_first = true,
+        .first = wanted->first,
+        .has_count = wanted->count > 1,
+        .count = wanted->count,
+        .has_quantity = wanted->quantity > 1,
+        .quantity = wanted->quantity};
+    struct avail_find_common_reply value;
+    struct maitre_reply *reply = NULL;
+    enum maitre_status status =
+        client_invoke (watch->client, METHOD_NUMBER_AVAIL_FIND_COMMON, &request, NULL, &reply, &value);
+    *found = status == MAITRE_OK && value.found && value.has_first;
+    *bucket = *found ? (uint32_t) value.first : 0;
+    maitre_reply_destroy (&reply);
+    return status;
+}
+
 /* False: it ends. */
 static bool look (struct watch *watch)
 {
@@ -193,8 +233,7 @@ static bool look (struct watch *watch)
         return false;
     if (watch->trouble)
         return true;
-    enum maitre_status status = maitre_find_common (watch->client, wanted->offers, wanted->offers_count, wanted->first,
-        wanted->count > 0 ? wanted->count : 1, wanted->quantity > 0 ? wanted->quantity : 1, &found, &bucket);
+    enum maitre_status status = find_common (watch, &found, &bucket);
     if (status != MAITRE_OK)
         return bear (watch, status);
     bool full = !found && !watch->booked;
@@ -266,7 +305,9 @@ enum maitre_status maitre_earliest (
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "wanted",
             "what is wanted needs its size, and 1 to %d offers", (int) OFFERS_MAX);
     struct watch watch = {.client = client, .wanted = wanted, .news = news, .user = user, .look = true};
-    enum maitre_status status = open_feeds (&watch);
+    enum maitre_status status = client_fields_note (client, "maitre_earliest_wish", wanted->note);
+    if (status == MAITRE_OK)
+        status = open_feeds (&watch);
     if (status == MAITRE_OK)
         status = run (&watch, timeout_ms);
     struct maitre_error why = *maitre_error (client);

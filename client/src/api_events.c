@@ -98,7 +98,7 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
 {
     *out = (struct maitre_event){.seq = in->seq,
         .at_ms = in->at_ms,
-        /* A reader of a whole shard receives `sold` as `work` with a range (client/manual/developers/events.md). */
+        /* A node of 0.6.0 sends `sold` to the reader of a whole shard as `work` with a range. */
         .kind = in->kind == FEED_KIND_WORK && in->has_first ? MAITRE_STOCK_SOLD : (enum maitre_event_kind) in->kind,
         .entity = client_id_out (&in->entity),
         .version = in->version,
@@ -119,8 +119,7 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
         out->request_id = client_id_out (&in->request);
     if (in->has_cursor)
         take_cursor (in->cursor, &out->cursor);
-    static_assert (FEED_EVENT_PROVIDERS_COUNT_MAX == MAITRE_EVENT_PROVIDERS_MAX, "the codec's bound is the array's");
-    for (size_t i = 0; i < in->providers_count; i++)
+    for (size_t i = 0; i < in->providers_count && i < MAITRE_EVENT_PROVIDERS_MAX; i++)
         out->providers[out->providers_count++] = client_id_out (&in->providers[i]);
 }
 
@@ -141,18 +140,19 @@ static void go_to_origin (struct maitre_feed *feed)
 
 static bool take_page (struct maitre_feed *feed, const struct maitre_reply *reply)
 {
-    struct arena arena;
-    struct events_read_reply page;
-    size_t size = PAGE_EVENTS * (sizeof (struct feed_event) + (size_t) FEED_EVENT_ARENA_MAX) + ARENA_ALIGNMENT;
-    uint8_t *room = client_scratch (feed->client, size);
-    arena_init (&arena, room, room == NULL ? 0 : size);
+    void *decoded;
     feed->events_at = feed->events_count = 0;
-    if (room == NULL || codec_decode (&events_read_reply_type, bytes_of (reply->body.data, reply->body.len),
-                            CODEC_LENIENT, &arena, &page, NULL) != STATUS_OK)
+    if (client_decode (&events_read_reply_type, reply->body, &decoded) != MAITRE_OK)
         return false;
-    for (size_t i = 0; i < page.events_count && i < PAGE_EVENTS; i++)
-        client_event_out (&page.events[i], &feed->events[feed->events_count++]);
-    take_cursor (page.cursor, &feed->cursor);
+    const struct events_read_reply *page = decoded;
+    bool as_asked = page->events_count <= PAGE_EVENTS;
+    for (size_t i = 0; as_asked && i < page->events_count; i++)
+        client_event_out (&page->events[i], &feed->events[feed->events_count++]);
+    if (as_asked)
+        take_cursor (page->cursor, &feed->cursor);
+    free (decoded);
+    if (!as_asked)
+        return false;
     if (!feed->request.has_cursor)
         go_to_origin (feed);
     return true;

@@ -8,8 +8,6 @@
 #define MINUTES_MAX 720
 #define ATTEMPTS_MAX 64 /* each one that fails has lost the last table of one size to another caller */
 
-static_assert (AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX <= MAITRE_TABLE_OTHERS, "every suggested time has a place");
-
 /* Slot n of an offer begins at n * length_ms + phase_ms. */
 struct slots {
     uint64_t length_ms, phase_ms;
@@ -35,7 +33,7 @@ static void set_table (struct maitre_table_wish *wanted, const struct reserve_it
 {
     wanted->offer = client_id_out (&item->offer);
     wanted->from_ms = item->first * slots.length_ms + slots.phase_ms;
-    wanted->to_ms = wanted->from_ms + item->count * slots.length_ms;
+    wanted->to_ms = wanted->from_ms + (item->has_count ? item->count : 1) * slots.length_ms;
 }
 
 /* The item to book; if there is none, the cluster's reason is the client's error. */
@@ -58,8 +56,10 @@ static enum maitre_status find (struct maitre *client, struct maitre_table_wish 
         client_error (&error, (enum status) obstacle->status, reason, "%.*s", (int) obstacle->message.len,
             (const char *) obstacle->message.data);
         client_error_again (client, &error);
-        for (wanted->others_count = 0; wanted->others_count < value.nearest_ms_count; wanted->others_count++)
-            wanted->others_ms[wanted->others_count] = value.nearest_ms[wanted->others_count];
+        wanted->others_count =
+            value.nearest_ms_count < MAITRE_TABLE_OTHERS ? value.nearest_ms_count : MAITRE_TABLE_OTHERS;
+        for (size_t i = 0; i < wanted->others_count; i++)
+            wanted->others_ms[i] = value.nearest_ms[i];
         status = (enum maitre_status) obstacle->status;
     } else if (status == MAITRE_OK) {
         *item = value.table.item;
@@ -68,11 +68,8 @@ static enum maitre_status find (struct maitre *client, struct maitre_table_wish 
     return status;
 }
 
-/* A program that was built before the wish had a contact passes a shorter struct. */
 static void add_contact (const struct maitre_table_wish *wanted, struct reserve_create_request *request)
 {
-    if (wanted->size < offsetof (struct maitre_table_wish, email) + sizeof wanted->email)
-        return;
     request->has_contact = wanted->name != NULL || wanted->telephone != NULL || wanted->email != NULL;
     request->contact = (struct contact){.has_name = wanted->name != NULL,
         .name = bytes_text (wanted->name != NULL ? wanted->name : ""),
@@ -84,8 +81,7 @@ static void add_contact (const struct maitre_table_wish *wanted, struct reserve_
 
 static enum maitre_mode mode_of (const struct maitre_table_wish *wanted)
 {
-    bool has_mode = wanted->size >= offsetof (struct maitre_table_wish, mode) + sizeof wanted->mode;
-    return has_mode && wanted->mode != 0 ? wanted->mode : MAITRE_BOOK;
+    return wanted->mode != 0 ? wanted->mode : MAITRE_BOOK;
 }
 
 static enum maitre_status take (struct maitre *client, struct maitre_table_wish *wanted, struct reserve_item *item)
@@ -101,39 +97,51 @@ static enum maitre_status take (struct maitre *client, struct maitre_table_wish 
         .note = bytes_of (wanted->note.data, wanted->note.len)};
     add_contact (wanted, &request);
     struct slots slots;
+    struct reserve_reply booked;
     enum maitre_status status = read_slots (client, &item->offer, &slots);
     if (status == MAITRE_OK)
-        status = client_invoke (client, METHOD_NUMBER_RESERVE_CREATE, &request, NULL, &reply, NULL);
-    if (status == MAITRE_OK)
-        status = maitre_reserve_result (reply, &wanted->booked);
-    maitre_reply_destroy (&reply);
-    if (status == MAITRE_OK)
+        status = client_invoke (client, METHOD_NUMBER_RESERVE_CREATE, &request, NULL, &reply, &booked);
+    if (status == MAITRE_OK) {
         set_table (wanted, item, slots);
+        wanted->booked = (struct maitre_reserved){.reservation = client_id_out (&booked.reservation),
+            .state = (enum maitre_reserve_state) booked.state,
+            .version = booked.version,
+            .total_minor = booked.total_minor,
+            .hold_expires_ms = booked.hold_expires_ms,
+            .fee_minor = booked.fee_minor,
+            .replayed = reply->replayed};
+        client_text (wanted->booked.currency, sizeof wanted->booked.currency, booked.currency);
+    }
+    maitre_reply_destroy (&reply);
     return status;
 }
 
 /* What an earlier call with the same wish has booked. NOT_FOUND: nothing. */
 static enum maitre_status find_own (struct maitre *client, struct maitre_table_wish *wanted)
 {
-    struct maitre_reservation own;
+    struct reserve_get_request request = {.reservation = client_id_in (&wanted->reservation)};
+    struct reserve_get_reply value;
+    const struct reservation *own = &value.reservation;
+    struct maitre_reply *reply = NULL;
     struct slots slots;
-    enum maitre_status status = maitre_reserve_get (client, &wanted->reservation, &own);
-    if (status != MAITRE_OK)
-        return status;
-    const struct reserve_item item = {
-        .offer = client_id_in (&own.items[0].offer), .first = own.items[0].first, .count = own.items[0].count};
-    status = read_slots (client, &item.offer, &slots);
-    if (status != MAITRE_OK)
-        return status;
-    set_table (wanted, &item, slots);
-    wanted->booked = (struct maitre_reserved){.reservation = own.reservation,
-        .state = own.state,
-        .version = own.version,
-        .total_minor = own.total_minor,
-        .fee_minor = own.fee_minor,
-        .replayed = true};
-    memcpy (wanted->booked.currency, own.currency, sizeof own.currency);
-    return MAITRE_OK;
+    enum maitre_status status = client_invoke (client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &reply, &value);
+    const struct reserve_item item =
+        status == MAITRE_OK && own->items_count > 0 ? own->items[0] : (struct reserve_item){0};
+    if (status == MAITRE_OK)
+        status = read_slots (client, &item.offer, &slots);
+    if (status == MAITRE_OK) {
+        set_table (wanted, &item, slots);
+        wanted->booked = (struct maitre_reserved){.reservation = client_id_out (&own->reservation),
+            .state = (enum maitre_reserve_state) own->state,
+            .version = own->version,
+            .total_minor = own->total_minor,
+            .hold_expires_ms = own->hold_expires_ms,
+            .fee_minor = own->fee_minor,
+            .replayed = true};
+        client_text (wanted->booked.currency, sizeof wanted->booked.currency, own->currency);
+    }
+    maitre_reply_destroy (&reply);
+    return status;
 }
 
 static enum maitre_status book (struct maitre *client, struct maitre_table_wish *wanted)
@@ -152,8 +160,7 @@ static enum maitre_status book (struct maitre *client, struct maitre_table_wish 
 
 enum maitre_status maitre_table (struct maitre *client, struct maitre_table_wish *wanted)
 {
-    if (wanted == NULL || wanted->size < offsetof (struct maitre_table_wish, name) || wanted->people == 0 ||
-        wanted->minutes > MINUTES_MAX)
+    if (wanted == NULL || wanted->size < sizeof *wanted || wanted->people == 0 || wanted->minutes > MINUTES_MAX)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "wanted",
             "what is wanted needs its size, people, and at most %d minutes", MINUTES_MAX);
     wanted->others_count = 0;

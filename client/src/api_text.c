@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <maitre_earliest.h>
 #include <maitre_feed.h>
-#include <maitre_quote.h>
 
 #include "client/src/client.h"
 #include "schemas/formats/date.h"
@@ -14,30 +13,10 @@
 #define DAY_S 86400
 #define HOUR_S 3600
 
-static const char *name_of (const struct codec_enum *enumeration, uint64_t value)
-{
-    const char *name = codec_enum_name (enumeration, value);
-    return name != NULL ? name : "unknown";
-}
-
-const char *maitre_reserve_state_name (enum maitre_reserve_state state)
-{
-    return name_of (&reserve_state_enum, (uint64_t) state);
-}
-
-const char *maitre_order_state_name (enum maitre_order_state state)
-{
-    return name_of (&order_state_enum, (uint64_t) state);
-}
-
 const char *maitre_event_kind_name (enum maitre_event_kind kind)
 {
-    return name_of (&feed_kind_enum, (uint64_t) kind);
-}
-
-const char *maitre_line_kind_name (enum maitre_line_kind kind)
-{
-    return name_of (&reserve_line_kind_enum, (uint64_t) kind);
+    const char *name = codec_enum_name (&feed_kind_enum, (uint64_t) kind);
+    return name != NULL ? name : "unknown";
 }
 
 const char *maitre_earliest_step_name (enum maitre_earliest_step step)

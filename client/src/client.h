@@ -50,8 +50,9 @@
 #define CLIENT_OWN_CALLS (8 + CLIENT_PROBES_MAX) /* slots beyond the user's bound for the library's own */
 #define CLIENT_DEADLINE_MS_MAX 3600000
 #define CLIENT_TOKEN_MAX 1024
-#define CLIENT_BODY_MAX (1024 * 1024)       /* what a node accepts */
-#define CLIENT_REPLY_MAX (16 * 1024 * 1024) /* the largest list, with room */
+#define CLIENT_BODY_MAX (1024 * 1024)                /* what a node accepts */
+#define CLIENT_REPLY_MAX (16 * 1024 * 1024)          /* the largest list, with room */
+#define CLIENT_LONGER_LISTS_BYTES (64 * 1024 * 1024) /* by which a decoded reply may exceed its schema */
 #define CLIENT_TRACE_MAX 256
 #define CLIENT_KEY_LEN 40 /* Z85 */
 #define CLIENT_NAME_MAX 64
@@ -77,7 +78,6 @@ struct client_observer {
     void *log_user, *connection_user, *call_user;
     enum maitre_log_level log_level;
     bool logging;   /* the log callback is running, so the handle may be in any state */
-    bool lenient;   /* the program was compiled for 0.4.0 or earlier, which accepts any empty slice */
     FILE *warnings; /* for warnings about fields while there is no log callback; may be NULL */
     uint64_t warned[CLIENT_WARNINGS_MAX], warned_count;
 };
@@ -522,8 +522,8 @@ bool client_answer_is_inconclusive (enum status status, struct bytes reason);
 struct maitre_bytes client_refusal (const struct maitre *client);
 /* A decoded reply as the program knows it, in one block for it to free. NULL: no memory. */
 void *client_typed_reply (const struct maitre_layout *layout, const struct codec_type *type, const void *value);
-/* Decodes the body of an OK reply; *value is one block, the caller's to free. INTERNAL: it is none. RESOURCE_EXHAUSTED:
- * no memory. */
+/* Decodes the body of an OK reply in CODEC_NEWER; *value is one block, the caller's to free. INTERNAL: it is none, or
+ * too large. RESOURCE_EXHAUSTED: no memory. */
 enum maitre_status client_decode (const struct codec_type *type, struct maitre_bytes body, void **value) WARN_UNUSED;
 /* The words for an answer that client_decode could not read: of a write, it still happened. Returns its status. */
 enum maitre_status client_unread (

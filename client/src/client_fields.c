@@ -2,8 +2,7 @@
  *
  * `.note = text` and an empty slice {text, 0} are the same in memory, and so are a forgotten count and an empty list.
  * Correct programs pass the latter, so these get a warning if the program asks for warnings. Only what looks like a
- * string literal without a length is refused, and not in programs that were compiled with the headers of 0.4.0 or
- * earlier.
+ * string literal without a length is refused.
  */
 #include <link.h>
 
@@ -64,7 +63,7 @@ const char *client_fields_bytes (struct maitre *client, const char *type, const 
         return bytes.data == NULL ? "is NULL, and its length is not 0" : NULL;
     if (bytes.data == NULL)
         return NULL;
-    if (client != NULL && !client->observer.lenient && is_constant (bytes.data))
+    if (client != NULL && is_constant (bytes.data))
         return is_separator (*(const char *) bytes.data)
                    ? NULL
                    : "has a text but no length; write maitre_text (\"...\"), or NULL for none";

@@ -221,21 +221,34 @@ enum maitre_status client_invoke_later (struct maitre *client, uint32_t method_n
     return status;
 }
 
-enum maitre_status client_decode (const struct codec_type *type, struct maitre_bytes body, void **value)
+/* The status is the codec's. *value is NULL if there was no memory. */
+static enum status decode_into (
+    const struct codec_type *type, struct maitre_bytes body, size_t arena_size, void **value)
 {
-    size_t size = type->size + (size_t) type->arena_max + 2 * ARENA_ALIGNMENT;
+    size_t size = type->size + arena_size + 2 * ARENA_ALIGNMENT;
     struct arena arena;
     *value = malloc (size);
     if (*value == NULL)
-        return MAITRE_RESOURCE_EXHAUSTED;
+        return STATUS_INTERNAL;
     arena_init (&arena, *value, size);
     void *first = arena_alloc (&arena, type->size);
     maitre_assert (first == *value);
-    if (codec_decode (type, bytes_of (body.data, body.len), CODEC_LENIENT, &arena, first, NULL) == STATUS_OK)
+    return codec_decode (type, bytes_of (body.data, body.len), CODEC_NEWER, &arena, first, NULL);
+}
+
+enum maitre_status client_decode (const struct codec_type *type, struct maitre_bytes body, void **value)
+{
+    enum status status = decode_into (type, body, (size_t) type->arena_max, value);
+    if (status == STATUS_RESOURCE_EXHAUSTED) {
+        free (*value);
+        status = decode_into (type, body, (size_t) type->arena_max + CLIENT_LONGER_LISTS_BYTES, value);
+    }
+    if (status == STATUS_OK)
         return MAITRE_OK;
+    enum maitre_status failure = *value == NULL ? MAITRE_RESOURCE_EXHAUSTED : MAITRE_INTERNAL;
     free (*value);
     *value = NULL;
-    return MAITRE_INTERNAL;
+    return failure;
 }
 
 enum maitre_status client_unread (

@@ -148,8 +148,8 @@ bool client_map_take (struct maitre *client, struct bytes body)
     if (room == NULL)
         return false;
     arena_init (&arena, room, RING_REPLY_ARENA_MAX);
-    bool fine = codec_decode (&ring_reply_type, body, CODEC_LENIENT, &arena, &ring, NULL) == STATUS_OK &&
-                install (client, &ring);
+    bool fine =
+        codec_decode (&ring_reply_type, body, CODEC_NEWER, &arena, &ring, NULL) == STATUS_OK && install (client, &ring);
     free (room);
     if (fine && client->news)
         client_known_write (client);

@@ -16,7 +16,7 @@ void client_seen_note (struct maitre *client, const struct call *call, struct by
     uint64_t room[64];
     const struct codec_field *known = call->method == NULL ? NULL : field (call->method->reply, "cursor");
     if (known == NULL || !known->optional || call->method->reply->size > sizeof room ||
-        codec_decode (call->method->reply, body, CODEC_LENIENT, NULL, room, NULL) != STATUS_OK ||
+        codec_decode (call->method->reply, body, CODEC_NEWER, NULL, room, NULL) != STATUS_OK ||
         !*((const uint8_t *) room + known->has_offset))
         return;
     struct bytes cursor;

@@ -270,10 +270,7 @@ enum maitre_status maitre_new_with_warnings (
 
 enum maitre_status maitre_new (const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
 {
-    enum maitre_status status = maitre_new_with_warnings (NULL, options, out, error);
-    if (status == MAITRE_OK) /* a program of 0.5.0 has no such symbol either, but it calls the other function */
-        (*out)->observer.lenient = &maitre_header_version == NULL;
-    return status;
+    return maitre_new_with_warnings (NULL, options, out, error);
 }
 
 static void answer_rest (struct maitre *client)

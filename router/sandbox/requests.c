@@ -48,10 +48,10 @@ static bool add_hotel (struct sandbox *sandbox, char *arguments)
     struct maitre *client = sandbox->client;
     uint32_t tonight = (uint32_t) (maitre_now_ms (client) / DAY_MS);
     struct maitred_put_provider_request hotel = {
-        .provider = maitre_id_provider (client, NULL), .kind = MAITRE_HOTEL, .name = arguments};
+        .provider = maitre_id_provider (client, NULL), .kind = MAITRED_PROVIDER_KIND_HOTEL, .name = arguments};
     struct maitred_put_offer_request room = {.offer = maitre_id_beside (client, &hotel.provider),
         .provider = hotel.provider,
-        .kind = MAITRE_ROOM,
+        .kind = MAITRED_OFFER_KIND_ROOM,
         .name = "Double",
         .price_minor = HOTEL_PRICE_MINOR,
         .currency = "GBP",

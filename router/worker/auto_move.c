@@ -10,6 +10,8 @@ static size_t gather_items (const struct maitred_reservation *booked, const stru
     struct maitred_reserve_item items[2 * MAIL_ITEMS_MAX])
 {
     size_t count = 0;
+    if (booked->items_count > MAIL_ITEMS_MAX || asked->items_count > MAIL_ITEMS_MAX)
+        return 0;
     for (size_t i = 0; i < booked->items_count; i++) {
         bool stays = true;
         for (size_t k = 0; k < asked->items_count; k++)

@@ -32,7 +32,7 @@ static bool take (struct worker *worker, const struct maitred_list_hooks_reply *
         *hook =
             (struct hook){.hook = from->hook, .provider = from->provider, .destination = queue_destination (from->url)};
         for (size_t j = 0; j < from->kinds_count; j++)
-            hook->kinds |= 1U << from->kinds[j];
+            hook->kinds |= webhook_kind_bit (from->kinds[j]);
     }
     return true;
 }

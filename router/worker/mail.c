@@ -414,6 +414,11 @@ static enum task_end tell_reservation (
     enum task_end end = TASK_DONE;
     if (maitred_reserve_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
+    if (!mail_fits (&found->reservation)) {
+        free (found);
+        run_say (run, "the booking has more parts than this worker can describe; upgrade the worker");
+        return TASK_AGAIN;
+    }
     const bool has_new_unit = news == MAIL_NEW_UNIT;
     struct mail_about about = {
         .news = has_new_unit ? MAIL_BOOKED : news, .has_new_unit = has_new_unit, .reservation = &found->reservation};

@@ -31,12 +31,12 @@ static void add (struct heard *heard, const struct maitre_id *provider, enum mai
 static bool may_be_order_news (const struct maitred_feed_event *event)
 {
     switch (event->order_state) {
-    case MAITRE_ORDER_PREPARING:
-    case MAITRE_ORDER_COLLECTED:
-    case MAITRE_ORDER_DELIVERED:
-    case MAITRE_ORDER_RETURNED:
+    case MAITRED_ORDER_STATE_PREPARING:
+    case MAITRED_ORDER_STATE_COLLECTED:
+    case MAITRED_ORDER_STATE_DELIVERED:
+    case MAITRED_ORDER_STATE_RETURNED:
         return false;
-    case MAITRE_ORDER_CANCELLED:
+    case MAITRED_ORDER_STATE_CANCELLED:
         return !maitre_id_equal (&event->actor, &event->customer);
     default:
         return true;

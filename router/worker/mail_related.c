@@ -40,7 +40,7 @@ static bool add_dates (
         if (!read_booking (run, &series->dates[i].reservation, &found))
             return false;
         if (state_at (&found->reservation, at_ms) != state_at (own, at_ms) ||
-            !mail_is_current (about->news, &found->reservation)) {
+            !mail_is_current (about->news, &found->reservation) || !mail_fits (&found->reservation)) {
             free (found);
             continue;
         }

@@ -317,19 +317,21 @@ static void open_client (struct worker *worker)
 /* How many shards there are; false: nobody answers yet. */
 static bool open_shards (struct worker *worker)
 {
-    struct maitre_cluster cluster;
+    struct maitred_status_reply *cluster;
     static uint64_t said_ms;
-    if (maitre_cluster_status (worker->client, 0, &cluster) != MAITRE_OK) {
+    if (maitred_cluster_status (worker->client, NULL, NULL, &cluster) != MAITRE_OK) {
         if (said_ms == 0 || now_ms () - said_ms > 10000) {
             said_ms = now_ms ();
             worker_say ("the cluster does not answer: %s", maitre_error (worker->client)->message);
         }
         return false;
     }
-    worker->shards = calloc (cluster.shard_count, sizeof *worker->shards);
+    uint32_t shard_count = cluster->shard_count;
+    free (cluster);
+    worker->shards = calloc (shard_count, sizeof *worker->shards);
     if (worker->shards == NULL)
         program_fail ("there is", "no memory");
-    worker->shards_count = cluster.shard_count;
+    worker->shards_count = shard_count;
     for (uint32_t i = 0; i < worker->shards_count; i++) {
         struct shard *shard = &worker->shards[i];
         *shard = (struct shard){.worker = worker, .number = i + 1};

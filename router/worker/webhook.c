@@ -16,6 +16,7 @@
 #define RETRY_AFTER_S_MAX 86400
 #define HTTP_GONE 410
 #define SECRET_HEAD "whsec_"
+#define UNKNOWN_KIND_BIT 1U /* no kind is 0 */
 
 static const char *word (const struct codec_enum *names, uint64_t value)
 {
@@ -69,10 +70,16 @@ static size_t write_body (const struct maitred_feed_event *event, const struct h
     return len + (size_t) snprintf (out + len, size - len, "}}");
 }
 
+uint32_t webhook_kind_bit (enum maitred_feed_kind kind)
+{
+    return codec_enum_name (&feed_kind_enum, kind) != NULL ? 1U << kind : UNKNOWN_KIND_BIT;
+}
+
 static bool concerns (const struct maitred_feed_event *event, const struct hook *hook)
 {
-    bool its =
-        event->kind != MAITRED_FEED_KIND_CONVERSATION && (hook->kinds == 0 || (hook->kinds & 1U << event->kind) != 0);
+    uint32_t bit = webhook_kind_bit (event->kind);
+    bool its = bit != UNKNOWN_KIND_BIT && event->kind != MAITRED_FEED_KIND_CONVERSATION &&
+               (hook->kinds == 0 || (hook->kinds & bit) != 0);
     for (size_t i = 0; i < event->providers_count && its; i++)
         if (maitre_id_equal (&event->providers[i], &hook->provider))
             return true;

@@ -318,6 +318,8 @@ void postcodes_close (struct worker *worker);
 /* Asks for a postcode that exists. False, with run->error set: the service does not work. */
 bool postcode_check (struct run *run, const struct postcode_service *service);
 enum task_end webhook_run (struct run *run, const struct maitred_task *task);
+/* The bit of a kind in hook.kinds. All kinds that are newer than this worker share one, and are never delivered. */
+uint32_t webhook_kind_bit (enum maitred_feed_kind kind);
 void webhook_hear (struct heard *heard);
 enum task_end mail_run (struct run *run, const struct maitred_task *task);
 /* Sends a mail about an account within the limits. */

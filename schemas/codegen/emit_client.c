@@ -30,6 +30,7 @@ static const char top[] =
     " * Amounts named _minor are in pence or cents. Points in time are milliseconds since 1970, and dates days since "
     "1970.\n"
     " * For every enumeration X, maitred_X_name returns the name of a value, or \"unknown\".\n"
+    " * A newer cluster may reply with values that are not listed here, and with longer lists.\n"
     " *\n"
     " * Lists fetch their pages automatically: call maitred_orders_open (client, &request, options), then\n"
     " * maitred_orders_next (list, &row) until it returns false. maitre_list_close (&list) reports whether a page "
@@ -131,23 +132,27 @@ static const char *field_name (const struct member *member)
     return name;
 }
 
-/* What maitre.h has had from the beginning keeps its name there. */
-static const char *known_enumeration (const struct rule *rule)
+/* The enumerations whose C types have the prefix of maitre.h. That header defines those that its own functions use. */
+static const struct shared_enumeration {
+    const char *rule, *type;
+    bool defined;
+} shared_enumerations[] = {{"bucket-kind", "maitre_bucket_kind", true}, {"reserve-mode", "maitre_mode", true},
+    {"reserve-state", "maitre_reserve_state", true}, {"provider-kind", "maitre_provider_kind", false},
+    {"offer-kind", "maitre_offer_kind", false}, {"order-state", "maitre_order_state", false},
+    {"order-event-kind", "maitre_order_event", false}, {"outcome-state", "maitre_outcome_state", false}};
+
+static const struct shared_enumeration *shared_enumeration (const struct rule *rule)
 {
-    static const char *const known[][2] = {{"provider-kind", "maitre_provider_kind"},
-        {"offer-kind", "maitre_offer_kind"}, {"bucket-kind", "maitre_bucket_kind"}, {"reserve-mode", "maitre_mode"},
-        {"reserve-state", "maitre_reserve_state"}, {"order-state", "maitre_order_state"},
-        {"order-event-kind", "maitre_order_event"}, {"outcome-state", "maitre_outcome_state"}};
-    for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-        if (strcmp (rule->name, known[i][0]) == 0)
-            return known[i][1];
+    for (size_t i = 0; i < sizeof shared_enumerations / sizeof *shared_enumerations; i++)
+        if (strcmp (rule->name, shared_enumerations[i].rule) == 0)
+            return &shared_enumerations[i];
     return NULL;
 }
 
 static const char *enumeration_name (const struct rule *rule)
 {
-    const char *known = known_enumeration (rule);
-    return known != NULL ? known : gen_format ("maitred_%s", rule->name_c);
+    const struct shared_enumeration *shared = shared_enumeration (rule);
+    return shared != NULL ? shared->type : gen_format ("maitred_%s", rule->name_c);
 }
 
 static const char *c_type (const struct shape *shape)
@@ -223,10 +228,10 @@ static bool is_of (const struct member *member, const char *enumeration)
            strcmp (member->shape.rule->name, enumeration) == 0;
 }
 
-/* The state of a reservation is the older and coarser field: a waiting guest's is "released". */
+/* The state of a reservation is coarser than its stage: a waiting guest's is "released". */
 static const char *state_warning (const struct member *member)
 {
-    return is_of (member, "reserve-state") ? "coarse, for older programs: use the stage" : NULL;
+    return is_of (member, "reserve-state") ? "coarser than the stage" : NULL;
 }
 
 static void add_member (const struct model *model, const struct member *member, struct text *out)
@@ -269,13 +274,14 @@ static void add_enumeration (struct rule *rule, struct part *parts)
 {
     if (rule == NULL || rule->emitted)
         return;
-    const char *known = known_enumeration (rule);
+    const struct shared_enumeration *shared = shared_enumeration (rule);
+    const char *known = shared != NULL && shared->defined ? shared->type : NULL;
     struct text *out = &part_named (parts, rule->part)->types;
     rule->emitted = true;
     text_add (out, "\n");
     add_doc (out, "", rule->doc);
     if (known == NULL)
-        text_add (out, "enum maitred_%s {\n", rule->name_c);
+        text_add (out, "enum %s MAITRE_OPEN {\n", enumeration_name (rule));
     for (size_t i = 0; i < rule->members_count; i++) {
         const char *name = gen_format ("MAITRED_%s_%s", rule->name_upper, name_upper (rule->members[i].name));
         unsigned long long value = rule->members[i].key;

@@ -234,7 +234,8 @@ static const char *kind_name (enum shape_kind kind)
     return names[kind];
 }
 
-static void add_field (const struct rule *rule, const struct member *member, struct text *out)
+static void add_field (
+    const struct model *model, const struct rule *rule, const struct member *member, struct text *out)
 {
     const struct shape *shape = &member->shape;
     const char *name = name_c (member->name);
@@ -254,6 +255,8 @@ static void add_field (const struct rule *rule, const struct member *member, str
     }
     if (member->rules != 0)
         text_add (out, "     .rules = %llu,\n", wide (member->rules));
+    if (model->prefix == NULL && web_set (model, member) != NULL) /* frozen tables must not change */
+        text_add (out, "     .bits = true,\n");
     if (member->personal)
         text_add (out, "     .personal = true,\n");
     if (member->only != MEMBER_EVERYWHERE)
@@ -276,14 +279,14 @@ static void add_field (const struct rule *rule, const struct member *member, str
     }
 }
 
-static void add_table (const struct rule *rule, struct text *out)
+static void add_table (const struct model *model, const struct rule *rule, struct text *out)
 {
     uint64_t required[MAP_FIELDS_MAX / 64] = {0};
     text_add (out, "\n");
     if (rule->members_count > 0) {
         text_add (out, "static const struct codec_field %s_fields[] = {\n", rule->name_c);
         for (size_t i = 0; i < rule->members_count; i++) {
-            add_field (rule, &rule->members[i], out);
+            add_field (model, rule, &rule->members[i], out);
             required[i / 64] |= (uint64_t) !rule->members[i].optional << i % 64;
         }
         text_add (out, "};\n");
@@ -319,6 +322,6 @@ void emit_types_source (const struct model *model, const struct source *source, 
     }
     for (size_t i = 0; i < model->rules_count; i++) {
         if (model->rules[i]->source == source && model->rules[i]->kind == RULE_MAP)
-            add_table (model->rules[i], out);
+            add_table (model, model->rules[i], out);
     }
 }

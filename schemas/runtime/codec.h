@@ -8,6 +8,7 @@
  *  1. What codec_encode writes, codec_decode reads in CODEC_STRICT, and encoding that again gives the same bytes.
  *  2. Of two different byte runs at most one is the strict form of a value.
  *  3. No bound of the CDDL is passed in either direction: a decoded value always encodes (given room).
+ *     CODEC_NEWER is the exception, so its values may index no table and fill no array without a check.
  *  4. Stack depth depends on the type (at most CODEC_DEPTH_MAX maps), never on the input.
  */
 #ifndef MAITRED_SCHEMAS_RUNTIME_CODEC_H
@@ -21,10 +22,11 @@
 #include "schemas/runtime/ids.h"
 #include "schemas/runtime/status.h"
 
-#define CODEC_DEPTH_MAX 8         /* maps inside maps, by type; codegen refuses deeper ones */
-#define CODEC_FIELDS_MAX 128      /* fields of one map; a multiple of 64, up to 256 */
-#define CODEC_UNKNOWN_KEYS_MAX 16 /* unknown keys skipped in one map before a lenient reader gives up */
-#define CODEC_SKIP_DEPTH_MAX 16   /* nesting inside a skipped value */
+#define CODEC_DEPTH_MAX 8                 /* maps inside maps, by type; codegen refuses deeper ones */
+#define CODEC_FIELDS_MAX 128              /* fields of one map; a multiple of 64, up to 256 */
+#define CODEC_UNKNOWN_KEYS_MAX 16         /* unknown keys skipped in one map before a lenient reader gives up */
+#define CODEC_SKIP_DEPTH_MAX 16           /* nesting inside a skipped value */
+#define CODEC_UNKNOWN_VALUE_MAX INT32_MAX /* what the enum of a C program holds */
 #define CODEC_PATH_SIZE 128
 
 /* The kind of a field, or of each element when the field is an array. */
@@ -42,6 +44,9 @@ enum codec_kind {
 enum codec_mode {
     CODEC_STRICT,  /* between nodes and on disk: the deterministic form and nothing else */
     CODEC_LENIENT, /* from clients: any key order, longer integers, unknown keys skipped */
+    /* Lenient, for a reply of a node that may be newer: also unknown values of enumerations and of their sets, from 1
+     * to CODEC_UNKNOWN_VALUE_MAX, and longer lists, which only the arena bounds. */
+    CODEC_NEWER,
     CODEC_REDACTED, /* strict, but of what codec_encode_redacted wrote: secret fields must be absent, even required ones */
 };
 
@@ -75,6 +80,7 @@ struct codec_field {
     bool secret;    /* never logged, never fingerprinted */
     uint16_t rules; /* the lowest number of rules that it may be used under; 0: any */
     uint8_t only;   /* enum codec_only; a field that is not everywhere is optional */
+    bool bits;      /* a number with one bit for each value of an enumeration */
     bool personal;  /* it can identify a person, and erasure removes it */
     uint32_t offset, has_offset, count_offset;
     uint32_t element_size; /* C size of the field, or of one element */
@@ -144,10 +150,17 @@ enum status codec_encode_stored (
 
 /* Reads one message that fills the whole of in into *value (type->size bytes, zeroed first). Text and bytes borrow from
  * in, arrays live in arena (which may be NULL when type->arena_max is 0). error may be NULL.
- * INVALID_ARGUMENT: not a message of this type and mode. RESOURCE_EXHAUSTED: the arena is full (arena_max always
- * suffices). error is written on every failure; *value is then unspecified. */
+ * INVALID_ARGUMENT: not a message of this type and mode. RESOURCE_EXHAUSTED: the arena is full (arena_max
+ * suffices, except in CODEC_NEWER). error is written on every failure; *value is then unspecified. */
 enum status codec_decode (const struct codec_type *type, struct bytes in, enum codec_mode mode, struct arena *arena,
     void *value, struct codec_error *error) WARN_UNUSED;
+
+/* The encoded elements of the list with this key in a message that codec_decode has accepted, followed by the rest of
+ * the message. Empty if there is no such list. */
+struct bytes codec_list_begin (struct bytes message, uint64_t key);
+
+/* Takes the next element from the front of *rest. Empty if it is nested more than CODEC_SKIP_DEPTH_MAX deep. */
+struct bytes codec_list_next (struct bytes *rest);
 
 /* One field of a message as far as comparing goes. */
 struct codec_print {

@@ -1,10 +1,13 @@
 /* Every function here takes the place where it reads and returns the place behind what it read, or NULL: the decoder says why. */
+#include <stdckdint.h>
+
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/codec_item.h"
 
 struct decoder {
     const uint8_t *end;
     enum codec_mode mode;
+    bool lenient; /* CODEC_LENIENT or CODEC_NEWER */
     struct arena *arena;
     struct codec_failure failure;
 };
@@ -36,7 +39,7 @@ static const uint8_t *next_item (struct decoder *decoder, const uint8_t *at, str
     const char *problem = codec_item_read (&at, decoder->end, item);
     if (problem != NULL)
         return refuse (decoder, problem);
-    if (!item->shortest && decoder->mode != CODEC_LENIENT)
+    if (!item->shortest && !decoder->lenient)
         return refuse (decoder, "is not in its shortest form");
     return at;
 }
@@ -109,6 +112,13 @@ CODEC_INLINE const uint8_t *decode_string (
     return at;
 }
 
+/* Whether a later schema may allow a number that this one does not. Zero stays the mark of an absent field. */
+static bool is_newer (const struct decoder *decoder, const struct codec_field *field, uint64_t number)
+{
+    return decoder->mode == CODEC_NEWER && (field->kind == CODEC_ENUM || field->bits) && number >= 1 &&
+           number <= CODEC_UNKNOWN_VALUE_MAX;
+}
+
 /* One value of the field's kind: the field itself, or an element of its array. */
 CODEC_INLINE const uint8_t *decode_value (
     struct decoder *decoder, const uint8_t *at, const struct codec_field *field, uint8_t *value)
@@ -117,7 +127,8 @@ CODEC_INLINE const uint8_t *decode_value (
         uint64_t number;
         at = expect (decoder, at, CODEC_ITEM_UINT, field->expected, &number);
         *(uint64_t *) value = number;
-        return at == NULL || codec_number_fits (field, number) ? at : refuse (decoder, field->expected);
+        bool allowed = at == NULL || codec_number_fits (field, number) || is_newer (decoder, field, number);
+        return allowed ? at : refuse (decoder, field->expected);
     }
     if (field->kind == CODEC_BYTES || field->kind == CODEC_TEXT || field->kind == CODEC_ID)
         return decode_string (decoder, at, field, value);
@@ -136,7 +147,7 @@ static const uint8_t *decode_array (
     at = expect (decoder, at, CODEC_ITEM_ARRAY, field->count_expected, &count);
     if (at == NULL)
         return NULL;
-    if (count < field->count_min || count > field->count_max)
+    if (count < field->count_min || (count > field->count_max && decoder->mode != CODEC_NEWER))
         return refuse (decoder, field->count_expected);
     /* An element takes a byte at least: a short message must not make the arena give much. */
     if (count > (uint64_t) (decoder->end - at))
@@ -144,8 +155,9 @@ static const uint8_t *decode_array (
     maitre_assert (field->element_size > 0);
     if (count == 0)
         return at;
-    size_t size = (size_t) count * field->element_size;
-    uint8_t *elements = decoder->arena == NULL ? NULL : arena_alloc (decoder->arena, size);
+    size_t size;
+    bool overflows = ckd_mul (&size, count, field->element_size);
+    uint8_t *elements = overflows || decoder->arena == NULL ? NULL : arena_alloc (decoder->arena, size);
     if (elements == NULL) {
         codec_fail (&decoder->failure, STATUS_RESOURCE_EXHAUSTED, "takes more memory than there is for one message");
         return NULL;
@@ -165,7 +177,7 @@ static const uint8_t *decode_array (
 
 static const uint8_t *skip_unknown (struct decoder *decoder, const uint8_t *at, struct unknown *unknown, uint64_t key)
 {
-    if (decoder->mode != CODEC_LENIENT)
+    if (!decoder->lenient)
         return refuse (decoder, "has an unknown key");
     for (size_t i = 0; i < unknown->count; i++) {
         if (unknown->keys[i] == key)
@@ -203,7 +215,7 @@ CODEC_INLINE const uint8_t *decode_field (struct decoder *decoder, const uint8_t
         seen->end = index + 1;
     else if (codec_field_set_has (&seen->fields, index))
         return refuse_field (decoder, field, "is there twice");
-    else if (decoder->mode != CODEC_LENIENT)
+    else if (!decoder->lenient)
         return refuse_field (decoder, field, "is not in the order of the keys");
     codec_field_set_add (&seen->fields, index);
     if (field->secret && decoder->mode == CODEC_REDACTED)
@@ -258,6 +270,7 @@ enum status codec_decode (const struct codec_type *type, struct bytes in, enum c
     maitre_assert (in.len == 0 || in.data != NULL);
     struct decoder decoder;
     decoder.mode = mode;
+    decoder.lenient = mode == CODEC_LENIENT || mode == CODEC_NEWER;
     decoder.arena = arena;
     memset (value, 0, type->size);
     if (in.len == 0) { /* in.data may be NULL */
@@ -271,4 +284,29 @@ enum status codec_decode (const struct codec_type *type, struct bytes in, enum c
     if (at != NULL)
         refuse (&decoder, "has bytes behind its end");
     return codec_failure_tell (&decoder.failure, error);
+}
+
+struct bytes codec_list_begin (struct bytes message, uint64_t key)
+{
+    const uint8_t *at = message.data, *end = at + message.len;
+    struct codec_item map, item;
+    bool fine = codec_item_read (&at, end, &map) == NULL;
+    for (uint64_t i = 0; fine && i < map.value; i++) {
+        fine = codec_item_read (&at, end, &item) == NULL;
+        if (fine && item.value == key) {
+            fine = codec_item_read (&at, end, &item) == NULL && item.kind == CODEC_ITEM_ARRAY;
+            return bytes_of (at, fine ? (size_t) (end - at) : 0);
+        }
+        fine = fine && codec_item_skip (&at, end) == NULL;
+    }
+    return bytes_of (end, 0);
+}
+
+struct bytes codec_list_next (struct bytes *rest)
+{
+    const uint8_t *begin = rest->data, *at = begin, *end = at + rest->len;
+    if (codec_item_skip (&at, end) != NULL)
+        return bytes_of (begin, 0);
+    *rest = bytes_of (at, (size_t) (end - at));
+    return bytes_of (begin, (size_t) (at - begin));
 }

@@ -37,16 +37,16 @@ set(same "(= ${CPACK_DEBIAN_PACKAGE_VERSION})")
 package(node maitred "a node of a booking and order cluster" adduser)
 # libcurl only recommends ca-certificates, and without them no outside service is trusted.
 package(gateway maitre-gateway "maitred over HTTP and JSON, with its web site"
-  "libmaitre0 ${same}, ca-certificates, tzdata")
+  "libmaitre1 ${same}, ca-certificates, tzdata")
 package(worker maitre-worker "webhooks, mail and postcodes for a maitred cluster"
-  "libmaitre0 ${same}, ca-certificates, tzdata")
-package(tools maitre "maitred's command line, and its service for backups" "libmaitre0 ${same}, adduser, tzdata")
-package(library libmaitre0 "programs talk to a maitred cluster through it")
-package(development libmaitre-dev "headers of libmaitre, for C programs" "libmaitre0 ${same}, libzmq3-dev, libcbor-dev")
+  "libmaitre1 ${same}, ca-certificates, tzdata")
+package(tools maitre "maitred's command line, and its service for backups" "libmaitre1 ${same}, adduser, tzdata")
+package(library libmaitre1 "programs talk to a maitred cluster through it")
+package(development libmaitre-dev "headers of libmaitre, for C programs" "libmaitre1 ${same}, libzmq3-dev, libcbor-dev")
 package(setup maitred-setup "sets up a machine of a maitred cluster with one command"
   "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}, jq, openssl (>= 3.0), systemd (>= 252)")
 package(testing maitred-testing "tests programs against a temporary maitred cluster under faults"
-  "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}, libmaitre0 ${same}")
+  "maitred ${same}, maitre ${same}, maitre-gateway ${same}, maitre-worker ${same}, libmaitre1 ${same}")
 package(manuals maitred-doc "the manuals of maitred")
 set(CPACK_DEBIAN_SETUP_PACKAGE_RECOMMENDS "maitred-doc, systemd-timesyncd | time-daemon")
 set(CPACK_DEBIAN_TESTING_PACKAGE_RECOMMENDS "maitred-doc, libmaitre-dev")
@@ -61,6 +61,6 @@ foreach(component node gateway worker tools)
 endforeach()
 # symbols.in names the release that added each function. Those behind <maitred.h> always need the release of the program's
 # headers, because an older library does not know its newest calls and fields.
-configure_file(${CMAKE_CURRENT_LIST_DIR}/library/symbols.in ${PROJECT_BINARY_DIR}/libmaitre0/symbols)
-set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${PROJECT_BINARY_DIR}/libmaitre0/symbols ${CMAKE_CURRENT_LIST_DIR}/library/triggers)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/library/symbols.in ${PROJECT_BINARY_DIR}/libmaitre1/symbols)
+set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${PROJECT_BINARY_DIR}/libmaitre1/symbols ${CMAKE_CURRENT_LIST_DIR}/library/triggers)
 include(CPack)

@@ -291,7 +291,7 @@ END
   echo 'at 1s fill the disk of 1' >root.chaos
   [ "$(id -u)" != 0 ] || user=(setpriv --reuid 65534 --regid 65534 --clear-groups)
   user+=(env PATH="$prefix/bin:$PATH" PKG_CONFIG_PATH="$(dirname "$(find "$prefix" -name maitre.pc)")"
-    LD_LIBRARY_PATH="$(dirname "$(find "$prefix" -name libmaitre.so.0)")")
+    LD_LIBRARY_PATH="$(dirname "$(find "$prefix" -name libmaitre.so.1)")")
   local refusal report
   refusal=$("${user[@]}" maitre chaos run root.chaos 2>&1) || true
   run "${user[@]}" sh -e steps
@@ -551,25 +551,12 @@ END
   for component in library development; do cmake --install "$BIN" --prefix "$PWD/usr" --component $component >/dev/null; done
   cp "$ROOT"/client/chaos/scenarios/wedding/* .
   PKG_CONFIG_PATH=$(dirname "$(find "$PWD/usr" -name maitre.pc)")
-  LD_LIBRARY_PATH=$(dirname "$(find "$PWD/usr" -name libmaitre.so.0)")
+  LD_LIBRARY_PATH=$(dirname "$(find "$PWD/usr" -name libmaitre.so.1)")
   export PKG_CONFIG_PATH LD_LIBRARY_PATH
   sed -i 's/p50 under 1s/p1 under 1min/' wedding.chaos # speed is not judged here
   scenario 0 <wedding.chaos
   CLIENT=naive scenario 9 <wedding.chaos
   matches 'failed: *Orchard Hall has * bookings for * couples' "$(finding 'the check succeeds')"
-}
-
-@test "a build without the failpoints of a joint booking is named as the obstacle" {
-  mkdir -p bin/test/chaos
-  ln -s "$BIN"/{maitred,tools} bin
-  ln -s "$BIN/test/support" bin/test
-  cp "$BIN"/test/chaos/chaos_* bin/test/chaos
-  # The node is asked for a failpoint that it really lacks.
-  printf '#!/bin/sh\n[ "$2" != fail ] || set -- node fail "$3" absent "$5"\nexec "%s/maitre" "$@"\n' "$BIN" >bin/maitre
-  chmod +x bin/maitre
-  printf '%s\n' 'cluster 1 node, 2 shards' 'load none' 'run sleep 1' 'at 0s kill the coordinator before the prepare' >test.chaos
-  run -1 --separate-stderr bin/test/chaos/chaos_nemesis scenario run test.chaos --json
-  matches 'unchecked: *no failpoint*0.5.0 or later' "$(finding 'the faults happen')"
 }
 
 @test "expectations about gossip follow the real nodes" {

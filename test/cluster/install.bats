@@ -20,15 +20,11 @@ load helpers
   for component in node gateway worker tools library; do
     DESTDIR=$BATS_TEST_TMPDIR cmake --install "$BIN" --prefix /usr --component "$component"
   done
-  hardened "$BATS_TEST_TMPDIR"/usr/bin/{maitred,maitre,maitre-gateway,maitre-worker} "$BATS_TEST_TMPDIR"/usr/lib/libmaitre.so.0
+  hardened "$BATS_TEST_TMPDIR"/usr/bin/{maitred,maitre,maitre-gateway,maitre-worker} "$BATS_TEST_TMPDIR"/usr/lib/libmaitre.so.1
 }
 
-@test "the symbols file of libmaitre0 has every function, and none as older than it is" {
-  local file=$BIN/libmaitre0/symbols release
+@test "the symbols file of libmaitre1 has every function" {
+  local file=$BIN/libmaitre1/symbols
   same "$(nm -D --defined-only "$BIN/client/src/libmaitre.so" | awk '$2 == "T" {sub(/@@/, "@"); print $3}' | LC_ALL=C sort)" \
     "$(awk '/^ maitre_/ {print $1}' "$file" | LC_ALL=C sort)"
-  for release in e5a54cf:0.1.0 54544b7:0.3.0 fe26677:0.4.0 81f065a7:0.5.0; do
-    same "" "$(awk -F '[ @]' -v version="${release#*:}" '/^ maitre_/ && $4 == version {print $2}' "$file" |
-      grep -vxFf "$ROOT/test/compat/${release%:*}/symbols")" "functions that $release lacks"
-  done
 }

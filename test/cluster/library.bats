@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Programs on libmaitre and a real cluster: the examples, and what was written for an earlier release.
+# Programs on libmaitre and a real cluster: the examples, and the programs of the last release.
 load helpers
 
 requirements() { ! sanitized || skip "a user's program has no sanitizers"; }
@@ -90,28 +90,19 @@ night_with() {
   matches 'libmaitre: warning: note of * maitre_text *' "$(./Noted 2>&1 >/dev/null)"
 }
 
-@test "a string literal as a note is refused, except in a program compiled with the headers of 0.4.0" {
-  local release
+@test "a string literal as a note is refused" {
   night_with Literal '.note.data = "Nut allergy"'
   compile Literal
   run -1 ./Literal
   matches '*note of * has a text but no length*' "$output"
-  cc -I"$prefix/include" -O2 -flto -fvisibility=hidden -Wl,--gc-sections Literal.c -L"$LD_LIBRARY_PATH" -lmaitre -o Literal
-  run -1 ./Literal
   cc -I"$prefix/include" Literal.c "$prefix"/lib*/libmaitre.a -lzmq -lcbor -o Literal
   run -1 ./Literal
-  for release in 81f065a7 fe26677; do
-    mkdir $release && tar -C $release -xf "$ROOT/test/compat/$release/client.tar.xz"
-    cc -I$release Literal.c -L"$LD_LIBRARY_PATH" -lmaitre -o $release/Literal
-  done
-  run -1 81f065a7/Literal
-  matches 'confirmed: *' "$(fe26677/Literal 2>&1)"
 }
 
 @test "the library can be loaded with dlopen" {
-  run -0 python3 -c 'import ctypes; print(ctypes.CDLL("libmaitre.so.0").maitre_version_number())'
+  run -0 python3 -c 'import ctypes; print(ctypes.CDLL("libmaitre.so.1").maitre_version_number())'
   [ "$output" -ge 6000 ]
-  [[ $(readelf --dynamic "$LD_LIBRARY_PATH/libmaitre.so.0") != *STATIC_TLS* ]] # it would fail in some programs
+  [[ $(readelf --dynamic "$LD_LIBRARY_PATH/libmaitre.so.1") != *STATIC_TLS* ]] # it would fail in some programs
 }
 
 @test "maitre_new is a function, and the library tells its version" {
@@ -204,48 +195,57 @@ END
   same $'Hello\nAgain' "$(./hello hana Again)"
 }
 
-@test "the manual quotes the examples exactly, and they use neither older calls nor the sample town's names" {
+@test "the manual quotes the examples exactly, and they do not use the sample town's names" {
   local nth name manual=("$ROOT"/client/manual/developers/{c,library}.md) example=$ROOT/client/examples/restaurant.c
   for nth in 1 2; do
     block client/manual/developers/library.md "Event loops" c $nth >excerpt
     [[ $(cat "$example") == *"$(cat excerpt)"* ]]
   done
   awk '/^```/ { inside = $0 == "```c"; next } inside' "${manual[@]}" | cat - "$ROOT"/client/examples/*.c >code
-  grep -oE '\bmaitre_[a-z_]+ \(' "$prefix"/include/maitre_{legacy,quote}.h --no-filename | grep -vx 'maitre_\(error\|id_.*\) (' >older
-  [ "$(wc -l <older)" -gt 15 ]
-  run -1 grep -Ff older code
   for name in Lakeside "Orchard Hall" "The Swing Five" "Chez Maitre" "Pinewood Lodge"; do
     grep -qF "\"$name\"" code
     run -1 grep -rF "$name" "$ROOT"/scripts/{sample,quickstart}
   done
 }
 
-@test "a program for the maitred.h of an earlier release builds with that header and with today's, and runs" {
-  local release=$ROOT/test/compat/1543444 hotel today=$(($(date +%s) / 86400)) headers
-  mkdir old && tar -C old -xf "$release/client.tar.xz" && tar -C old -xf "$release/typed.tar.xz"
-  hotel=$(new_provider hotel Earlier)
-  new_offer "$hotel" --kind room --name Attic --capacity 4 --bucket-kind night --first $((today - 1)) --last $((today + 30))
-  cp old/week.c .
-  for headers in old "$prefix/include"; do
-    cc -Wall -Werror -I"$headers" week.c -L"$LD_LIBRARY_PATH" -lmaitre -o week
-    same 7 "$(./week | grep -c 'Attic: 4 free')" "$headers"
-  done
-  names() { grep -rohiE --include='*.h' '\bmaitred?_[a-z0-9_]+' "$1" | sort -u; }
-  same "" "$(comm -23 <(names old) <(names "$prefix/include"))" "names that are gone"
+# examples_run: runs the examples in this folder in a new sandbox of today's programs.
+examples_run() {
+  local day
+  day=$(date -d '+7 days' +%F)
+  cat >runs <<END
+maitre sandbox add-hotel Inn --rooms 2 >/dev/null
+./book $day $(date -d '+9 days' +%F)
+./exactly_once shop/1042 $(date +%s000) \$(maitre catalog list --json | jq -r '.offers[0].offer') $day
+./waiting
+./wedding
+./restaurant
+END
+  PATH=$BIN:$PATH run -0 "$BIN/maitre" sandbox -- bash -e runs 3>&-
+  matches $'confirmed: GBP 180.00\nbooked *Ben Okri: waiting, number 1*confirmed: *8 parties have a table*served: *' \
+    "$output"
 }
 
-@test "the examples of earlier releases build with their header and with today's, and their programs run" {
-  local release example
-  for release in "$ROOT"/test/compat/*/client.tar.xz; do
-    mkdir old && tar -C old -xf "$release"
-    for example in wedding restaurant; do
-      cc -D_POSIX_C_SOURCE=200809L -Iold old/$example.c -L"$LD_LIBRARY_PATH" -lmaitre -o $example-old
-      cp old/$example.c . # away from its header
-      cc -D_POSIX_C_SOURCE=200809L -I"$prefix/include" $example.c -L"$LD_LIBRARY_PATH" -lmaitre -o $example-new
-      books ./$example-old
-      books ./$example-new
-      [ ! -e "old/$example.$(uname -m)" ] || books "old/$example.$(uname -m)"
-    done
-    rm -r old
+@test "the examples of the last release compile unchanged with today's headers, and run" {
+  local example
+  mkdir old && tar -C old -xf "$ROOT/test/compat/$LAST_RELEASE/client.tar.xz"
+  cp old/*.c . # away from their headers
+  for example in *.c; do compile "${example%.c}"; done
+  examples_run
+}
+
+# bats test_tags=long
+@test "the compiled examples of the last release run with its library against today's cluster" {
+  local example old=${MAITRED_OLD_BIN:-}
+  if [ -z "$old" ]; then
+    build_release "$LAST_RELEASE" OFF maitre
+    old=$RELEASE_BIN
+  fi
+  tar -xf "$ROOT/test/compat/$LAST_RELEASE/client.tar.xz"
+  unset LD_LIBRARY_PATH
+  for example in *.c; do
+    cc -D_POSIX_C_SOURCE=200809L -I. "$example" -L"$old/client/src" -lmaitre -Wl,-rpath,"$old/client/src" \
+      -o "${example%.c}"
+    matches "*=> $old/client/src/libmaitre.so.*" "$(ldd "${example%.c}")"
   done
+  examples_run
 }

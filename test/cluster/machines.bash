@@ -35,7 +35,7 @@ three_machines() {
   for number in 1 2 3; do # the operator answers yes, and the third machine has only what setup needs
     on $number "echo 'APT::Get::Assume-Yes \"true\"; APT::Install-Recommends \"false\";' >/etc/apt/apt.conf.d/yes; mkdir /backup
       apt-get install -q --no-install-recommends $([ $number = 3 ] &&
-        echo "./packages/{maitred,maitred-setup,maitre,maitre-gateway,maitre-worker,libmaitre0}" || echo './packages/*')_${2}_*.deb" \
+        echo "./packages/{maitred,maitred-setup,maitre,maitre-gateway,maitre-worker,libmaitre[0-9]}" || echo './packages/*')_${2}_*.deb" \
       >"$BATS_FILE_TMPDIR/install.log" 2>&1
   done
   on 1 'maitred setup --shards 4; cp /etc/maitred/admin.token /mnt/shared'

@@ -50,15 +50,14 @@ teardown() {
   cd "$BATS_TEST_TMPDIR"
   mkdir debian
   printf 'Source: user\n\nPackage: user\nArchitecture: any\n' >debian/control
-  dpkg-deb --raw-extract "$BATS_FILE_TMPDIR"/packages/libmaitre0_*.deb debian/libmaitre0
+  dpkg-deb --raw-extract "$BATS_FILE_TMPDIR"/packages/libmaitre1_*.deb debian/libmaitre1
   needs() { # EXPRESSION
     printf '#include <maitred.h>\nint main (void) { return !%s; }\n' "$1" >user.c
     cc -I"$ROOT/client/include" -I"$BIN/client/src/include" user.c -L"$BIN/client/src" -lmaitre -o user
-    dpkg-shlibdeps -O user 2>/dev/null | grep -o 'libmaitre0[^,]*'
+    dpkg-shlibdeps -O user 2>/dev/null | grep -o 'libmaitre1[^,]*'
   }
-  same 'libmaitre0 (>= 0.1.0)' "$(needs 'maitre_status_name (MAITRE_OK)')"
-  same 'libmaitre0 (>= 0.5.0)' "$(needs 'maitre_text ("").len')"
-  same "libmaitre0 (>= $(maitred --version | cut -d' ' -f2))" "$(needs 'maitred_reserve_create (NULL, NULL, NULL, NULL)')"
+  same 'libmaitre1 (>= 0.7.0)' "$(needs 'maitre_status_name (MAITRE_OK)')"
+  same "libmaitre1 (>= $(maitred --version | cut -d' ' -f2))" "$(needs 'maitred_reserve_create (NULL, NULL, NULL, NULL)')"
 }
 
 @test "two steps lead from a bare machine to an administrator who is logged in over TLS" {
@@ -255,7 +254,7 @@ teardown() {
   on 2 'cd / && tar -c usr/include/maitre* usr/lib/libmaitre.so*' | tar -x -C "$BATS_TEST_TMPDIR"
   cc -std=c17 -I"$BATS_TEST_TMPDIR/usr/include" "$ROOT/client/examples/wedding.c" -L"$BATS_TEST_TMPDIR/usr/lib" -lmaitre \
     -o "$BATS_FILE_TMPDIR/machines/shared/wedding"
-  matches '*libmaitre.so.0 => /lib/libmaitre.so.0*' "$(on 2 'ldd /mnt/shared/wedding')"
+  matches '*libmaitre.so.1 => /lib/libmaitre.so.1*' "$(on 2 'ldd /mnt/shared/wedding')"
 }
 
 @test "a chaos scenario runs without root, beside the machine's own cluster" {

@@ -10,6 +10,16 @@ requirements() {
   ! sanitized || skip "a bare Debian has no sanitizers"
   [ -n "${MAITRED_OLD_PACKAGES:-}" ] || need_commit "$LAST_RELEASE"
 }
+# compile_with_old_packages FOLDER: the machines get the last release's wedding example, as /mnt/shared/wedding.
+compile_with_old_packages() {
+  local package files=$BATS_FILE_TMPDIR/old
+  for package in "$1"/libmaitre*.deb; do dpkg-deb --extract "$package" "$files"; done
+  tar -C "$files" -xf "$ROOT/test/compat/$LAST_RELEASE/client.tar.xz" ./wedding.c
+  cc -std=c17 -I"$files/usr/include" "$files/wedding.c" -L"$files/usr/lib" -lmaitre \
+    -o "$BATS_FILE_TMPDIR/machines/shared/wedding"
+}
+# The packages that the upgrade leaves, from those before it: libmaitre1 is new, and libmaitre0 stays as it is.
+upgraded() { { sed "/libmaitre0 /!s/$OLD/$NEW/" <<<"$1" && echo "ii libmaitre1 $NEW"; } | sort -u; }
 setup_file() {
   local old=${MAITRED_OLD_PACKAGES:-}
   ! would_skip requirements || return 0
@@ -25,19 +35,20 @@ setup_file() {
   OLD=$(dpkg-deb --field "$old"/maitred_*.deb Version) NEW=$(dpkg-deb --field "$BIN"/packages/maitred_*.deb Version)
   export OLD NEW
   three_machines "$BATS_FILE_TMPDIR/packages" "$OLD"
+  compile_with_old_packages "$old"
 }
 setup() { requirements; }
 teardown_file() { machines_end; }
 teardown() { show_journals; }
 
-@test "a held upgrade and its rollback remove no package, add none, and keep every service" {
+@test "a held upgrade and its rollback remove no package, add only the new library, and keep every service" {
   local before number
   book 1 1
   follow 1 '1. Back up, and hold the upgrade'
   for number in 1 2 3; do
     before=$(installed $number)
     follow $number '2. Upgrade each node'
-    same "${before//$OLD/$NEW}" "$(installed $number)" "packages of machine $number"
+    same "$(upgraded "$before")" "$(installed $number | sort)" "packages of machine $number"
     serves $number
     book $number $((number + 1))
   done
@@ -51,14 +62,14 @@ teardown() { show_journals; }
   for number in 1 2 3; do
     before=$(installed $number)
     follow $number 'Rolling back'
-    same "${before//$NEW/$OLD}" "$(installed $number)" "packages of machine $number"
+    same "$(sed "/libmaitre1 /!s/$NEW/$OLD/" <<<"$before")" "$(installed $number)" "packages of machine $number"
     runs_installed_programs $number
     serves $number
   done
   book 1 5
 }
 
-@test "the finished upgrade has every booking, and its services run" {
+@test "the finished upgrade has every booking, its services run, and so does a program of the last release" {
   local number
   for number in 1 2 3; do follow $number '2. Upgrade each node'; done
   for number in 1 2 3; do follow $number '3. Restart the other services'; done
@@ -70,4 +81,6 @@ teardown() { show_journals; }
   done
   book 3 6
   same 6 "$(on 3 'maitre reserve list --provider Bellevue --all' | grep -c confirmed)" bookings
+  matches '*libmaitre.so.0 => /*' "$(on 3 'ldd /mnt/shared/wedding')"
+  matches '*confirmed: *' "$(on 3 /mnt/shared/wedding)"
 }

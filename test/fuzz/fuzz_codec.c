@@ -1,7 +1,8 @@
 /* libFuzzer target of the codec: the first two bytes choose the type, the rest is the message.
  *
  * What lenient accepts must encode; strict must read that back; encoding again must give the same bytes. What strict
- * accepts of the input itself must encode to the input itself.
+ * accepts of the input itself must encode to the input itself. The mode for newer replies accepts all that lenient
+ * accepts, with the same value, and nothing else that could be encoded again.
  */
 #include <stdlib.h>
 
@@ -60,6 +61,25 @@ static void check_lenient (const struct codec_type *type, struct bytes in)
     maitre_assert (codec_decode (type, bytes_of (out, len), CODEC_REDACTED, &back_arena, back, NULL) == STATUS_OK);
 }
 
+static void check_newer (const struct codec_type *type, struct bytes in)
+{
+    struct arena arena, back_arena;
+    size_t len = 0, again_len = 0;
+    arena_init (&arena, memory, MEMORY_SIZE);
+    arena_init (&back_arena, back_memory, MEMORY_SIZE);
+    bool known = codec_decode (type, in, CODEC_LENIENT, &arena, value, NULL) == STATUS_OK;
+    if (codec_decode (type, in, CODEC_NEWER, &back_arena, back, NULL) != STATUS_OK) {
+        maitre_assert (!known);
+        return;
+    }
+    /* The encoder checks every bound, so it refuses exactly what only this mode accepts. */
+    maitre_assert ((codec_encode (type, back, again, OUT_SIZE, &again_len) == STATUS_OK) == known);
+    if (!known)
+        return;
+    maitre_assert (codec_encode (type, value, out, OUT_SIZE, &len) == STATUS_OK);
+    maitre_assert (bytes_equal (bytes_of (out, len), bytes_of (again, again_len)));
+}
+
 int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
     if (size < 2)
@@ -71,5 +91,6 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
     struct bytes in = fuzz_rest (&fuzz);
     check_strict (type, in);
     check_lenient (type, in);
+    check_newer (type, in);
     return 0;
 }

@@ -2,9 +2,9 @@
 #ifndef MAITRED_TEST_SUPPORT_CLIENT_RIG_H
 #define MAITRED_TEST_SUPPORT_CLIENT_RIG_H
 
-#include <maitre.h>
 #include <time.h>
 
+#include "schemas/generated/maitred.h"
 #include "test/support/fake_node.h"
 
 static inline uint64_t now_ms (void)
@@ -46,12 +46,13 @@ static const uint8_t empty_map[] = {0xa0};
 static const struct maitre_bytes no_fields = {empty_map, 1};
 
 /* A booking of one slot; every field but the offer is a constant. */
-static inline enum maitre_status book (struct maitre *client, struct maitre_reserved *result)
+static inline enum maitre_status book (struct maitre *client, struct maitred_reserve_reply **result)
 {
     struct maitre_id provider = maitre_id_provider (client, NULL);
-    struct maitre_item item = {.offer = maitre_id_beside (client, &provider), .first = 7};
-    struct maitre_reserve request = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
-    return maitre_reserve_create (client, &request, result);
+    struct maitred_reserve_item item = {.offer = maitre_id_beside (client, &provider), .first = 7};
+    struct maitred_reserve_create_request request = {
+        .mode = MAITRED_RESERVE_MODE_BOOK, .items = &item, .items_count = 1};
+    return maitred_reserve_create (client, &request, NULL, result);
 }
 
 /* What a script saw of its requests. */

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <maitre_feed.h>
+#include <maitred/cluster.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -132,15 +133,17 @@ static int follow (const char *path, pid_t parent)
     static struct source sources[SHARDS_MAX + 1];
     struct maitre *client;
     struct maitre_error error;
-    struct maitre_cluster cluster;
+    struct maitred_status_reply *cluster;
     prctl (PR_SET_PDEATHSIG, SIGKILL);
     int fd = open (path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
     if (getppid () != parent || fd < 0 || !read_file (path, &file, NULL) ||
         maitre_new (NULL, &client, &error) != MAITRE_OK)
         return FAILED;
-    while (maitre_cluster_status (client, 0, &cluster) != MAITRE_OK)
+    while (maitred_cluster_status (client, NULL, NULL, &cluster) != MAITRE_OK)
         continue;
-    for (unsigned shard = 1; shard <= cluster.shard_count; shard++) {
+    uint32_t shard_count = cluster->shard_count;
+    free (cluster);
+    for (unsigned shard = 1; shard <= shard_count; shard++) {
         struct maitre_feed_options options;
         maitre_feed_options_init (&options);
         options.shard = shard;

@@ -1,7 +1,7 @@
 /* chaos_load: options, signals, the run.
  */
 #include <errno.h>
-#include <maitre_watch.h>
+#include <maitred/cluster.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <time.h>
@@ -184,9 +184,10 @@ static bool set_up (struct load *load)
         fprintf (stderr, "chaos_load: %s\n", maitre_error (handle)->message);
     if (fine)
         load->nodes = maitre_nodes (handle, NULL);
-    struct maitre_cluster cluster;
-    fine = fine && maitre_cluster_status (handle, 0, &cluster) == MAITRE_OK;
-    load->shards = fine ? cluster.shard_count : 0;
+    struct maitred_status_reply *cluster = NULL;
+    fine = fine && maitred_cluster_status (handle, NULL, NULL, &cluster) == MAITRE_OK;
+    load->shards = fine ? cluster->shard_count : 0;
+    free (cluster);
     for (uint32_t l = 0; fine && l < load->lanes_count; l++) {
         for (uint32_t w = 0; fine && w < load->workloads_count; w++) {
             load->lanes[l].next[load->order[w]] = load_arena_new (load, handle, load->order[w]);

@@ -2,7 +2,7 @@
  */
 #include "client/chaos/nemesis/nemesis_writer.h"
 
-#include <maitre.h>
+#include <maitred.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -86,15 +86,15 @@ static void answered (struct maitre *handle, uint64_t call, const struct maitre_
 static void next (struct writer_client *client)
 {
     struct writer *writer = client->writer;
-    struct maitre_item item = {
+    struct maitred_reserve_item item = {
         .offer = writer->offers[client->turn++ % writer->offer_count], .first = writer->next_bucket++};
-    struct maitre_reserve request = {.reservation = maitre_id_beside (writer->client, &item.offer),
-        .mode = MAITRE_BOOK,
+    struct maitred_reserve_create_request request = {.reservation = maitre_id_beside (writer->client, &item.offer),
+        .mode = MAITRED_RESERVE_MODE_BOOK,
         .items = &item,
         .items_count = 1,
         .customer = maitre_id_random (writer->client)};
     client->started_ns = nemesis_now_ns ();
-    if (maitre_reserve_create_start (writer->client, &request, NULL, answered, client, NULL) != MAITRE_OK) {
+    if (maitred_reserve_create_start (writer->client, &request, NULL, answered, client, NULL) != MAITRE_OK) {
         fprintf (stderr, "chaos writer: %s\n", maitre_error (writer->client)->message);
         _exit (1);
     }
@@ -103,7 +103,7 @@ static void next (struct writer_client *client)
 /* One provider and offer on that shard, by trying groups until one falls there. */
 static bool make_offer (struct writer *writer, uint32_t shard, uint32_t shards)
 {
-    struct maitre_provider provider = {.kind = MAITRE_HOTEL, .name = "failover"};
+    struct maitred_put_provider_request provider = {.kind = MAITRED_PROVIDER_KIND_HOTEL, .name = "failover"};
     char group[64];
     uint32_t try = 0;
     do {
@@ -111,8 +111,8 @@ static bool make_offer (struct writer *writer, uint32_t shard, uint32_t shards)
         provider.provider = maitre_id_provider (writer->client, group);
     } while (1 + maitre_id_hash (&provider.provider) % shards != shard);
     provider.group = group;
-    struct maitre_offer offer = {.provider = provider.provider,
-        .kind = MAITRE_SLOT,
+    struct maitred_put_offer_request offer = {.provider = provider.provider,
+        .kind = MAITRED_OFFER_KIND_SLOT,
         .name = "slot",
         .price_minor = 1,
         .currency = "GBP",
@@ -120,8 +120,8 @@ static bool make_offer (struct writer *writer, uint32_t shard, uint32_t shards)
         .capacity = 1};
     offer.offer = maitre_id_beside (writer->client, &provider.provider);
     writer->offers[writer->offer_count++] = offer.offer;
-    return maitre_put_provider (writer->client, &provider, NULL) == MAITRE_OK &&
-           maitre_put_offer (writer->client, &offer, NULL) == MAITRE_OK;
+    return maitred_catalog_put_provider (writer->client, &provider, NULL, NULL) == MAITRE_OK &&
+           maitred_catalog_put_offer (writer->client, &offer, NULL, NULL) == MAITRE_OK;
 }
 
 static bool prepare (struct writer *writer, const struct nemesis *run, bool every_shard)

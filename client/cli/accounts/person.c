@@ -218,7 +218,7 @@ static int erase (const struct cli *cli, struct maitre *client, enum meaning mea
     const bool exact = meaning == MEANS_LOGIN;
     struct lock_request lock = {.login = bytes_text (login), .has_exact_login = exact, .exact_login = exact};
     struct delete_user_request delete = {.login = bytes_text (login), .has_exact_login = exact, .exact_login = exact};
-    struct maitre_cluster cluster;
+    struct cli_cluster cluster;
     struct id user;
     void *memory = NULL;
     bool has_account;
@@ -228,7 +228,7 @@ static int erase (const struct cli *cli, struct maitre *client, enum meaning mea
     if (has_account && cli_ask (client, METHOD_NUMBER_AUTH_LOCK, &lock, NULL, &memory) != MAITRE_OK)
         return failed (cli, client);
     free (memory);
-    if (maitre_cluster_status (client, 0, &cluster) != MAITRE_OK)
+    if (cli_cluster_get (client, &cluster) != MAITRE_OK)
         return failed (cli, client);
     for (uint32_t shard = 1; shard <= cluster.shard_count && code == CLI_OK; shard++)
         code = erase_shard (cli, client, shard, &user, emptied);

@@ -313,10 +313,10 @@ static void pause_until (uint64_t until_ms)
 
 static void wait_for_cluster (struct archiver *archiver)
 {
-    struct maitre_cluster cluster;
+    struct cli_cluster cluster;
     for (bool first = true; !snapshot_is_interrupted (); first = false) {
-        if (maitre_cluster_status (archiver->client, 0, &cluster) == MAITRE_OK) {
-            archiver->copier.cluster = cli_id_in (&cluster.cluster);
+        if (cli_cluster_get (archiver->client, &cluster) == MAITRE_OK) {
+            archiver->copier.cluster = cluster.id;
             archiver->copier.shard_count = cluster.shard_count;
             return;
         }

@@ -279,11 +279,11 @@ static int save_shard (struct save *save, uint32_t shard)
 
 static int look (struct save *save)
 {
-    struct maitre_cluster cluster;
-    enum maitre_status status = maitre_cluster_status (save->client, 0, &cluster);
+    struct cli_cluster cluster;
+    enum maitre_status status = cli_cluster_get (save->client, &cluster);
     if (status != MAITRE_OK)
         return cli_failed (save->cli, maitre_error (save->client));
-    save->cluster = cli_id_in (&cluster.cluster);
+    save->cluster = cluster.id;
     save->shard_count = cluster.shard_count;
     save->nodes = cluster.nodes;
     if (save->shard_count >= BACKUP_MANIFEST_IMAGES_COUNT_MAX)

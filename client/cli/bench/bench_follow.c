@@ -50,7 +50,7 @@ static void *run (void *argument)
 int bench_follow_start (const struct bench *bench, struct follower **out)
 {
     struct maitre_feed_options options;
-    struct maitre_cluster cluster;
+    struct cli_cluster cluster;
     int code = CLI_OK;
     struct follower *follower = calloc (1, sizeof *follower);
     *out = follower;
@@ -60,7 +60,7 @@ int bench_follow_start (const struct bench *bench, struct follower **out)
     follower->client = cli_client (bench->cli, 0, &code);
     if (follower->client == NULL)
         return code;
-    if (maitre_cluster_status (follower->client, 0, &cluster) != MAITRE_OK)
+    if (cli_cluster_get (follower->client, &cluster) != MAITRE_OK)
         return cli_failed (bench->cli, maitre_error (follower->client));
     follower->feeds = calloc (cluster.shard_count, sizeof (struct maitre_feed *));
     maitre_feed_options_init (&options);

@@ -169,15 +169,17 @@ static enum maitre_status book (struct setup *setup, uint32_t index)
     struct maitre_id reservation = maitre_id_beside (setup->client, &offer);
     uint8_t note[BENCH_VALUE_MAX];
     memset (note, 'x', sizeof note);
-    struct maitre_item item = {.offer = offer, .first = index / BENCH_RESOURCES};
-    struct maitre_reserve request = {.reservation = reservation,
-        .mode = MAITRE_BOOK,
+    bench->reservations[index] = cli_id_in (&reservation);
+    struct reserve_item item = {.offer = cli_id_in (&offer), .first = index / BENCH_RESOURCES};
+    struct reserve_create_request request = {.reservation = bench->reservations[index],
+        .mode = RESERVE_MODE_BOOK,
         .items = &item,
         .items_count = 1,
-        .customer = cli_id_out (&bench->customers[index % BENCH_CUSTOMERS]),
-        .note = {note, bench->value_bytes}};
-    bench->reservations[index] = cli_id_in (&reservation);
-    return maitre_reserve_create_start (setup->client, &request, NULL, answer, setup, NULL);
+        .has_customer = true,
+        .customer = bench->customers[index % BENCH_CUSTOMERS],
+        .has_note = bench->value_bytes > 0,
+        .note = bytes_of (note, bench->value_bytes)};
+    return cli_start (setup->client, METHOD_NUMBER_RESERVE_CREATE, &request, NULL, answer, setup);
 }
 
 static int make_ids (struct bench *bench, struct maitre *client)

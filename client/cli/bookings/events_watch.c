@@ -383,14 +383,14 @@ static int run_cluster_feed (struct watch *watch, const char *from, uint32_t kin
 static int run (struct watch *watch, const struct words *words)
 {
     struct maitre_feed_options options;
-    struct maitre_cluster cluster = {.shard_count = 1};
+    struct cli_cluster cluster = {.shard_count = 1};
     maitre_feed_options_init (&options);
     int code = choose (watch, words, &options);
     if (code != CLI_OK)
         return code;
     if (words->everything)
         return run_cluster_feed (watch, words->from, options.kinds);
-    if (words->all && maitre_cluster_status (watch->client, 0, &cluster) != MAITRE_OK)
+    if (words->all && cli_cluster_get (watch->client, &cluster) != MAITRE_OK)
         return cli_failed (watch->cli, maitre_error (watch->client));
     struct source *sources = calloc (cluster.shard_count, sizeof *sources);
     for (uint32_t i = 0; i < cluster.shard_count && code == CLI_OK; i++) {

@@ -271,13 +271,12 @@ int cli_cluster_reconcile (struct cli *cli)
     if (cli->argc != 0)
         return help (false);
     int code;
-    struct maitre_cluster cluster;
+    struct cli_cluster cluster;
     struct reconcile all = {.cli = cli, .client = cli_client (cli, 0, &code), .found = json_array ()};
     if (all.client == NULL)
         return code;
     randombytes_buf (all.save.b, sizeof all.save.b);
-    code = maitre_cluster_status (all.client, 0, &cluster) == MAITRE_OK ? CLI_OK
-                                                                        : cli_failed (cli, maitre_error (all.client));
+    code = cli_cluster_get (all.client, &cluster) == MAITRE_OK ? CLI_OK : cli_failed (cli, maitre_error (all.client));
     struct cli patient = *cli;
     patient.attempt_ms = COUNT_MS;
     if (code == CLI_OK)

@@ -1,5 +1,6 @@
 /* From options to a handle, and typed starts of any method.
  */
+#include <maitred/cluster.h>
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
@@ -115,6 +116,18 @@ enum maitre_status cli_ask (struct maitre *client, uint32_t method_number, const
             free (memory);
     }
     maitre_reply_destroy (&reply);
+    return status;
+}
+
+enum maitre_status cli_cluster_get (struct maitre *client, struct cli_cluster *cluster)
+{
+    struct maitred_status_reply *reply;
+    enum maitre_status status = maitred_cluster_status (client, NULL, NULL, &reply);
+    if (status == MAITRE_OK)
+        *cluster = (struct cli_cluster){.id = cli_id_in (&reply->cluster),
+            .shard_count = reply->shard_count,
+            .nodes = (uint32_t) reply->nodes_count};
+    free (reply);
     return status;
 }
 

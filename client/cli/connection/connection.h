@@ -18,6 +18,14 @@ enum maitre_status cli_start (struct maitre *client, uint32_t method_number, con
 enum maitre_status cli_ask (struct maitre *client, uint32_t method_number, const void *request,
     const struct maitre_call_options *options, void **value) WARN_UNUSED;
 
+struct cli_cluster {
+    struct id id;
+    uint32_t shard_count, nodes;
+};
+
+/* Asks any node for the cluster's id and size. On failure, *cluster is unchanged. */
+enum maitre_status cli_cluster_get (struct maitre *client, struct cli_cluster *cluster) WARN_UNUSED;
+
 #define CLI_PAGE_SIZE 1000
 
 /* Where a list goes on: the token of its last page, which outlives that page. */

@@ -81,7 +81,8 @@ static int find_town (struct directory *directory, struct demo_town *town)
         code = directory_load (directory, DIRECTORY_OFFER, town->kitchen);
     for (size_t i = 0; code == CLI_OK && i < directory->count && town->dishes_count < DEMO_DISHES_MAX; i++) {
         const struct known *offer = directory->known[i];
-        if (offer->is_offer && offer->kind == MAITRE_DISH && id_equal (&offer->provider, &town->kitchen->id))
+        if (offer->is_offer && offer->kind == MAITRED_OFFER_KIND_DISH &&
+            id_equal (&offer->provider, &town->kitchen->id))
             town->dishes[town->dishes_count++] = offer;
     }
     if (code == CLI_NOT_FOUND || (code == CLI_OK && (town->dishes_count == 0 || town->table->bucket_s == 0)))
@@ -131,10 +132,10 @@ static int invite (struct demo *demo, struct maitre *host, struct demo_guest *gu
 
 /* ---- the kitchen */
 
-static const enum maitre_order_event steps[] = {[MAITRE_ORDER_PLACED] = MAITRE_ACCEPT,
-    [MAITRE_ORDER_ACCEPTED] = MAITRE_PREPARE,
-    [MAITRE_ORDER_PREPARING] = MAITRE_READY,
-    [MAITRE_ORDER_READY] = MAITRE_COLLECT};
+static const enum maitre_order_event steps[] = {[MAITRED_ORDER_STATE_PLACED] = MAITRED_ORDER_EVENT_KIND_ACCEPT,
+    [MAITRED_ORDER_STATE_ACCEPTED] = MAITRED_ORDER_EVENT_KIND_PREPARE,
+    [MAITRED_ORDER_STATE_PREPARING] = MAITRED_ORDER_EVENT_KIND_READY,
+    [MAITRED_ORDER_STATE_READY] = MAITRED_ORDER_EVENT_KIND_COLLECT};
 
 /* One step further with every order of that state. Returns how many there are; -1: that is not known. */
 static int cook (struct demo *demo, struct maitre *client, enum maitre_order_state state)
@@ -146,8 +147,8 @@ static int cook (struct demo *demo, struct maitre *client, enum maitre_order_sta
     int count = (int) reply->orders_count;
     for (size_t i = 0; i < reply->orders_count; i++) {
         struct maitred_order_advance_request step = {.order = reply->orders[i].order, .event = steps[state]};
-        if (state == MAITRE_ORDER_PLACED && i % 8 == 7)
-            step.event = MAITRE_DECLINE; /* too much at once */
+        if (state == MAITRED_ORDER_STATE_PLACED && i % 8 == 7)
+            step.event = MAITRED_ORDER_EVENT_KIND_DECLINE; /* too much at once */
         if (maitred_order_advance (client, &step, NULL, NULL) != MAITRE_OK && maitre_error (client)->maybe_applied)
             count = -1;
     }
@@ -180,8 +181,8 @@ static void *run_kitchen (void *argument)
     while (client != NULL && (left != 0 || cli_clock_ms (CLOCK_REALTIME) < demo->end_ms) &&
            cli_clock_ms (CLOCK_REALTIME) < demo->end_ms + 60000) {
         left = 0;
-        for (int state = MAITRE_ORDER_READY; state >= MAITRE_ORDER_PLACED; state--)
-            if (state <= MAITRE_ORDER_ACCEPTED || state >= MAITRE_ORDER_PREPARING)
+        for (int state = MAITRED_ORDER_STATE_READY; state >= MAITRED_ORDER_STATE_PLACED; state--)
+            if (state <= MAITRED_ORDER_STATE_ACCEPTED || state >= MAITRED_ORDER_STATE_PREPARING)
                 left |= cook (demo, client, (enum maitre_order_state) state);
         cli_pause_ms (400);
     }

@@ -1,6 +1,7 @@
 /* The run, its ids, and calls that are repeated until they are decided.
  */
 #include <errno.h>
+#include <maitred/catalog.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <time.h>
@@ -203,12 +204,12 @@ static int mark_run (struct replay *replay, const char *name, enum provider_kind
     char description[100];
     uint64_t wall_ms = cli_clock_ms (CLOCK_REALTIME);
     snprintf (description, sizeof description, RUN_MARK "%llu", (unsigned long long) wall_ms);
-    struct maitre_provider request = {.provider = cli_id_out (&provider),
+    struct maitred_put_provider_request request = {.provider = cli_id_out (&provider),
         .kind = (enum maitre_provider_kind) kind,
         .name = name,
         .description = description};
     for (;;) {
-        enum maitre_status status = maitre_put_provider (replay->client, &request, NULL);
+        enum maitre_status status = maitred_catalog_put_provider (replay->client, &request, NULL, NULL);
         const struct maitre_error *error = maitre_error (replay->client);
         replay->started_ms = wall_ms;
         if (status == MAITRE_OK ||

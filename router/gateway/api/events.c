@@ -65,6 +65,14 @@ static void no_memory (struct exchange *exchange)
 
 /* ---- pages as JSON. NULL: failed. They are incomplete while context.wanted names offers. */
 
+static json_t *not_understood (struct stream *stream)
+{
+    if (stream->response == NULL)
+        problem_answer (stream->exchange, MHD_HTTP_BAD_GATEWAY, "BAD_REPLY", NULL,
+            "a node's answer is not understood; is the node newer than this gateway?");
+    return NULL;
+}
+
 static json_t *shard_page (struct stream *stream)
 {
     struct exchange *exchange = stream->exchange;
@@ -73,7 +81,7 @@ static json_t *shard_page (struct stream *stream)
     arena_init (&arena, stream->gateway->room, stream->gateway->room_size);
     if (codec_decode (&events_read_reply_type, bytes_of (stream->body, stream->body_len), CODEC_LENIENT, &arena, &page,
             NULL) != STATUS_OK)
-        return NULL;
+        return not_understood (stream);
     stream->request.has_cursor = true;
     stream->request.cursor = bytes_of (memcpy (stream->cursor, page.cursor.data, page.cursor.len), page.cursor.len);
     return fields_write (&exchange->context, exchange->route->reply, &page);
@@ -93,7 +101,7 @@ static json_t *cluster_page (struct stream *stream)
         json_t *object = codec_decode (&feed_event_type, bytes_of (encoded.data, encoded.len), CODEC_LENIENT, &arena,
                              &event, NULL) == STATUS_OK
                              ? fields_write (&stream->exchange->context, type, &event)
-                             : NULL;
+                             : not_understood (stream);
         json_object_set_new (object, "cursor", json_string (page->events[i].cursor));
         if (json_array_append_new (events, object) != 0) {
             json_decref (events);
@@ -449,7 +457,7 @@ bool events_input (struct exchange *exchange)
             "%s reads only the shard of the id in about; leave it out to read every event that you may see", name);
         return true;
     }
-    /* A node sends `sold` only if the request names it. */
+    /* A node of 0.6.0 sends `sold` only if the request names it. */
     exchange->added_kinds = json_object_get (input, "kinds") == NULL;
     if (exchange->added_kinds) {
         json_t *kinds = json_array ();

@@ -168,6 +168,13 @@ struct mail_about {
     struct maitred_reserve_get_reply *date_reply; /* in a series, the memory of `reservation` */
 };
 
+/* Whether the arrays above can describe the booking. A newer cluster may send longer lists. */
+static inline bool mail_fits (const struct maitred_reservation *reservation)
+{
+    return reservation->items_count <= MAIL_ITEMS_MAX && reservation->providers_count <= MAIL_ITEMS_MAX &&
+           reservation->answers_count <= MAIL_ITEMS_MAX && reservation->withdrawn_count <= MAIL_ITEMS_MAX;
+}
+
 static inline const struct maitred_provider *mail_item_provider (const struct mail_about *about, size_t i)
 {
     return (about->others[i] != NULL ? about->others[i] : about->provider)->provider;

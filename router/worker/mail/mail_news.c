@@ -164,27 +164,28 @@ static enum mail_news news_at (const struct maitred_order *order, size_t at)
 {
     const struct maitred_order_history *entry = &order->history[at];
     bool own = maitre_id_equal (&entry->actor, &order->customer);
-    if (entry->has_total_minor && entry->state != MAITRE_ORDER_PLACED && entry->state != MAITRE_ORDER_ACCEPTED)
+    if (entry->has_total_minor && entry->state != MAITRED_ORDER_STATE_PLACED &&
+        entry->state != MAITRED_ORDER_STATE_ACCEPTED)
         return MAIL_NONE;       /* a dish was refunded, which its refund receipt says */
     if (entry->has_total_minor) /* other lines */
         return own ? MAIL_ORDER : MAIL_ORDER_CHANGED;
     if (at > 0 && order->history[at - 1].state == entry->state)
         return MAIL_NONE; /* a courier has claimed it */
     switch (entry->state) {
-    case MAITRE_ORDER_PLACED:
+    case MAITRED_ORDER_STATE_PLACED:
         return MAIL_ORDER;
-    case MAITRE_ORDER_ACCEPTED:
+    case MAITRED_ORDER_STATE_ACCEPTED:
         return MAIL_ACCEPTED;
-    case MAITRE_ORDER_DECLINED:
-    case MAITRE_ORDER_EXPIRED:
+    case MAITRED_ORDER_STATE_DECLINED:
+    case MAITRED_ORDER_STATE_EXPIRED:
         return MAIL_NOT_ACCEPTED;
-    case MAITRE_ORDER_CANCELLED:
+    case MAITRED_ORDER_STATE_CANCELLED:
         return own ? MAIL_NONE : MAIL_CALLED_OFF;
-    case MAITRE_ORDER_READY:
+    case MAITRED_ORDER_STATE_READY:
         return mail_order_is_delivered (order) ? MAIL_NONE : MAIL_READY;
-    case MAITRE_ORDER_IN_TRANSIT:
+    case MAITRED_ORDER_STATE_IN_TRANSIT:
         return MAIL_ON_ITS_WAY;
-    case MAITRE_ORDER_FAILED:
+    case MAITRED_ORDER_STATE_FAILED:
         return MAIL_NOT_DELIVERED;
     default:
         return MAIL_NONE;
@@ -203,8 +204,8 @@ enum mail_news mail_order_news (const struct maitred_order *order, uint64_t vers
     bool waits = news == MAIL_ORDER || news == MAIL_ACCEPTED || news == MAIL_READY || news == MAIL_ON_ITS_WAY;
     for (size_t i = at + 1; waits && i < order->history_count; i++) {
         enum maitre_order_state state = order->history[i].state;
-        if (news_at (order, i) != MAIL_NONE || state == MAITRE_ORDER_COLLECTED || state == MAITRE_ORDER_DELIVERED ||
-            state == MAITRE_ORDER_CANCELLED)
+        if (news_at (order, i) != MAIL_NONE || state == MAITRED_ORDER_STATE_COLLECTED ||
+            state == MAITRED_ORDER_STATE_DELIVERED || state == MAITRED_ORDER_STATE_CANCELLED)
             return MAIL_NONE;
     }
     return news;

@@ -173,11 +173,6 @@ static void test_fields__a_missing_length_or_count_is_never_silent (void **state
     request.note.data = "Nut allergy";
     assert_int_equal (maitred_reserve_create (client, &request, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     assert_string_equal (maitre_error (client)->refusal.field, "note");
-    struct maitre_reserve older = {.mode = MAITRE_BOOK,
-        .items = &(struct maitre_item){.offer = hotel.offer, .first = hotel.tonight + 1},
-        .items_count = 1,
-        .note = request.note};
-    assert_int_equal (maitre_reserve_create (client, &older, NULL), MAITRE_INVALID_ARGUMENT);
     request.note = (struct maitre_bytes){NULL, 3};
     assert_int_equal (maitred_reserve_create (client, &request, NULL, NULL), MAITRE_INVALID_ARGUMENT);
 

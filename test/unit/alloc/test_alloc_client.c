@@ -7,7 +7,6 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "schemas/generated/maitred.h"
 #include "test/support/alloc_try.h"
 #include "test/support/client_rig.h"
 
@@ -38,7 +37,6 @@ static void book_and_go_on (void **state)
     struct fake_node node = {.leader = 1, .shard_count = 8, .cluster_count = 1};
     const struct fake_node *cluster[] = {&node};
     struct maitre_options options;
-    struct maitre_reserved reserved;
     node.cluster = cluster;
     assert_true (fake_node_start (&node, fake_node_friendly, &seen));
     maitre_options_init (&options);
@@ -48,7 +46,7 @@ static void book_and_go_on (void **state)
     for (int i = 0; i < 3; i++) {
         uint32_t before = atomic_load (&node.requests);
         bool fired = alloc_fault_fired ();
-        enum maitre_status status = book (client, &reserved);
+        enum maitre_status status = book (client, NULL);
         bool asked = atomic_load (&node.requests) > before;
         if (status == MAITRE_OK)
             continue;
@@ -59,7 +57,7 @@ static void book_and_go_on (void **state)
         assert_true (!asked || !maitre_id_is_zero (&maitre_error (client)->request_id));
     }
     alloc_fault_pause (true);
-    assert_int_equal (book (client, &reserved), MAITRE_OK);
+    assert_int_equal (book (client, NULL), MAITRE_OK);
     maitre_destroy (&client);
     fake_node_stop (&node);
 }

@@ -31,14 +31,15 @@ static void test_client__sends_two_frames_with_id_deadline_and_token (void **sta
     struct seen seen = {0};
     struct fake_node node = {0};
     struct maitre_options options;
-    struct maitre_reserved result;
+    struct maitred_reserve_reply *result;
     maitre_options_init (&options);
     options.token = "secret-token\n";
     options.deadline_ms = 60000;
     assert_true (fake_node_start (&node, script_note, &seen));
     struct maitre *client = client_of (&node, NULL, &options);
     assert_int_equal (book (client, &result), MAITRE_OK);
-    assert_int_equal (result.state, MAITRE_CONFIRMED);
+    assert_int_equal (result->state, MAITRED_RESERVE_STATE_CONFIRMED);
+    free (result);
     maitre_destroy (&client);
     fake_node_stop (&node);
     assert_int_equal (node.bad_requests, 0);
@@ -124,7 +125,9 @@ static void test_client__a_hint_is_followed_and_remembered (void **state)
     uint32_t asked = follower.requests;
     struct maitre_id provider = maitre_id_provider (client, NULL);
     for (uint32_t i = 0; i < 5; i++) {
-        assert_int_equal (maitre_reserve_release (client, &provider, NULL), MAITRE_OK);
+        assert_int_equal (maitred_reserve_release (
+                              client, &(struct maitred_reserve_release_request){.reservation = provider}, NULL, NULL),
+            MAITRE_OK);
     }
     assert_int_equal (follower.requests, asked + 1); /* only the first one went astray */
     maitre_destroy (&client);
@@ -201,10 +204,10 @@ static void test_client__a_broken_connection_fails_over_at_once (void **state)
     struct maitre *client = client_of (&dying, &living, &options);
     wait_connected (client, 2);
     assert_int_equal (maitre_connect (client, 60000), MAITRE_OK);
-    struct maitre_item item = {.offer = maitre_id_provider (client, NULL)};
-    struct maitre_reserve request = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
+    struct maitred_reserve_item item = {.offer = maitre_id_provider (client, NULL)};
+    struct maitred_reserve_create_request request = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
     uint32_t asked = dying.requests;
-    assert_int_equal (maitre_reserve_create_start (client, &request, NULL, count_answer, &answered, NULL), MAITRE_OK);
+    assert_int_equal (maitred_reserve_create_start (client, &request, NULL, count_answer, &answered, NULL), MAITRE_OK);
     for (uint64_t end = now_ms () + 20000; now_ms () < end && dying.requests == asked;)
         maitre_process (client, 1);
     assert_int_equal (dying.requests, asked + 1);
@@ -325,13 +328,14 @@ static void test_client__a_bad_request_is_refused_here (void **state)
     assert_string_equal (maitre_error (client)->reason, "BAD_REQUEST");
     assert_int_equal (
         maitre_start (client, "", no_fields, NULL, count_answer, &answered, NULL), MAITRE_INVALID_ARGUMENT);
-    struct maitre_item items[17];
+    struct maitred_reserve_item items[17];
     memset (items, 0, sizeof items);
-    struct maitre_reserve many = {.mode = MAITRE_BOOK, .items = items, .items_count = 17};
-    assert_int_equal (maitre_reserve_create (client, &many, NULL), MAITRE_INVALID_ARGUMENT);
+    struct maitred_reserve_create_request many = {.mode = MAITRE_BOOK, .items = items, .items_count = 17};
+    assert_int_equal (maitred_reserve_create (client, &many, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     many.items_count = 1;
+    items[0].offer = maitre_id_provider (client, NULL);
     many.mode = (enum maitre_mode) 9;
-    assert_int_equal (maitre_reserve_create (client, &many, NULL), MAITRE_INVALID_ARGUMENT);
+    assert_int_equal (maitred_reserve_create (client, &many, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     assert_non_null (strstr (maitre_error (client)->message, "mode"));
     assert_int_equal (maitre_outstanding (client), 0);
     assert_int_equal (answered.count, 0);

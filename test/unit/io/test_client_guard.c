@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include <maitre_feed.h>
-#include <maitre_quote.h>
+#include <maitre_table.h>
 
 #include "client/src/client.h"
 #include "test/support/client_rig.h"
@@ -47,27 +47,10 @@ static void use_nothing (struct maitre *client)
     assert_int_not_equal (maitre_login (client, NULL, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_refresh (client, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_logout (client, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_put_provider (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_put_offer (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_find_common (client, NULL, 1, 0, 0, 0, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_create (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_confirm (client, NULL, NULL, 0, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_release (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_cancel (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_move (client, NULL, NULL, 3, NULL), MAITRE_OK);
-    struct maitre_quote *quote;
-    assert_int_not_equal (maitre_quote_create (client, NULL, &quote), MAITRE_OK);
-    assert_int_not_equal (maitre_quote_move (client, NULL, NULL, 3, &quote), MAITRE_OK);
-    assert_int_not_equal (maitre_quote_cancel (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_quote_accept (client, quote, NULL), MAITRE_OK);
-    maitre_quote_destroy (&quote);
-    assert_int_not_equal (maitre_reserve_get (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_create_start (client, NULL, NULL, NULL, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_reserve_result (NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_order_place (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_order_advance (client, NULL, MAITRE_ACCEPT, 0, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_order_get (client, NULL, NULL), MAITRE_OK);
-    assert_int_not_equal (maitre_call_outcome (client, NULL, NULL), MAITRE_OK);
+    assert_int_not_equal (maitred_reserve_create (client, NULL, NULL, NULL), MAITRE_OK);
+    assert_int_not_equal (maitred_reserve_create_start (client, NULL, NULL, NULL, NULL, NULL), MAITRE_OK);
+    assert_int_not_equal (maitred_reserve_create_result (NULL, NULL), MAITRE_OK);
+    assert_int_not_equal (maitre_table (client, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_feed_open (client, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_feed_start (NULL, NULL, NULL), MAITRE_OK);
     assert_int_not_equal (maitre_feed_next (NULL, 0, NULL), MAITRE_OK);
@@ -112,18 +95,21 @@ static void test_client_guard__what_the_library_finds_wrong_has_a_name (void **s
     struct fake_node node = {0};
     assert_true (fake_node_start (&node, fake_node_friendly, NULL));
     struct maitre *client = client_of (&node, NULL, NULL);
-    struct maitre_provider provider = {.provider = maitre_id_provider (client, NULL), .kind = MAITRE_HOTEL};
-    assert_int_equal (maitre_put_provider (client, &provider, NULL), MAITRE_INVALID_ARGUMENT);
+    struct maitred_put_provider_request provider = {
+        .provider = maitre_id_provider (client, NULL), .kind = MAITRED_PROVIDER_KIND_HOTEL};
+    assert_int_equal (maitred_catalog_put_provider (client, &provider, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     assert_string_equal (maitre_error (client)->refusal.field, "name");
-    struct maitre_item items[2] = {{.offer = maitre_id_beside (client, &provider.provider)}, {.count = 999}};
-    struct maitre_reserve request = {.mode = MAITRE_BOOK, .items = items, .items_count = 2};
-    assert_int_equal (maitre_reserve_create (client, &request, NULL), MAITRE_INVALID_ARGUMENT);
+    struct maitred_reserve_item items[2] = {{.offer = maitre_id_beside (client, &provider.provider)}, {.count = 999}};
+    struct maitred_reserve_create_request request = {.mode = MAITRE_BOOK, .items = items, .items_count = 2};
+    assert_int_equal (maitred_reserve_create (client, &request, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     assert_string_equal (maitre_error (client)->refusal.field, "items[1].count");
     request.items_count = 17;
-    assert_int_equal (maitre_reserve_create (client, &request, NULL), MAITRE_INVALID_ARGUMENT);
+    assert_int_equal (maitred_reserve_create (client, &request, NULL, NULL), MAITRE_INVALID_ARGUMENT);
     assert_string_equal (maitre_error (client)->refusal.field, "items");
     struct maitre_id forgotten = {0};
-    assert_int_equal (maitre_reserve_cancel (client, &forgotten, NULL), MAITRE_INVALID_ARGUMENT);
+    assert_int_equal (
+        maitred_reserve_cancel (client, &(struct maitred_reserve_cancel_request){.reservation = forgotten}, NULL, NULL),
+        MAITRE_INVALID_ARGUMENT);
     assert_string_equal (maitre_error (client)->refusal.field, "reservation");
     assert_int_equal (node.requests, 0);
     maitre_destroy (&client);
@@ -206,7 +192,7 @@ static void test_client_guard__a_second_thread_is_told_so (void **state)
     fake_node_stop (&node);
 }
 
-/* Programs hold these by value, and were built with the sizes of the first release: what is new goes elsewhere. Only
+/* Programs hold these by value, and were built with these sizes: what is new goes elsewhere. Only
  * structs with a `size` may grow. */
 static void test_client_guard__public_structs_never_grow (void **state)
 {
@@ -222,20 +208,7 @@ static void test_client_guard__public_structs_never_grow (void **state)
         {"maitre_reply", sizeof (struct maitre_reply), 336},
         {"maitre_trace", sizeof (struct maitre_trace), 120},
         {"maitre_session", sizeof (struct maitre_session), 1168},
-        {"maitre_provider", sizeof (struct maitre_provider), 56},
-        {"maitre_offer", sizeof (struct maitre_offer), 112},
-        {"maitre_item", sizeof (struct maitre_item), 28},
-        {"maitre_reserve", sizeof (struct maitre_reserve), 96},
         {"maitre_reserved", sizeof (struct maitre_reserved), 72},
-        {"maitre_reserve_event", sizeof (struct maitre_reserve_event), 32},
-        {"maitre_reservation", sizeof (struct maitre_reservation), 5184},
-        {"maitre_line", sizeof (struct maitre_line), 32},
-        {"maitre_order_request", sizeof (struct maitre_order_request), 96},
-        {"maitre_ordered", sizeof (struct maitre_ordered), 48},
-        {"maitre_order_history", sizeof (struct maitre_order_history), 232},
-        {"maitre_order", sizeof (struct maitre_order), 8552},
-        {"maitre_outcome", sizeof (struct maitre_outcome), 52},
-        {"maitre_cluster", sizeof (struct maitre_cluster), 104},
     };
     for (size_t i = 0; i < sizeof structs / sizeof *structs; i++) {
         if (structs[i].size != structs[i].released)

@@ -175,11 +175,11 @@ static void test_client_retry__pauses_end_when_the_shard_has_a_leader (void **st
     assert_true (fake_node_start (&node, script_wait_for_third, NULL));
     struct maitre *client = client_of (&node, NULL, &options);
     assert_int_equal (maitre_connect (client, 60000), MAITRE_OK);
-    struct maitre_item item = {.offer = maitre_id_provider (client, NULL)};
-    struct maitre_reserve request = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
+    struct maitred_reserve_item item = {.offer = maitre_id_provider (client, NULL)};
+    struct maitred_reserve_create_request request = {.mode = MAITRE_BOOK, .items = &item, .items_count = 1};
     for (int i = 0; i < 2; i++)
         assert_int_equal (
-            maitre_reserve_create_start (client, &request, NULL, count_answer, &answered, NULL), MAITRE_OK);
+            maitred_reserve_create_start (client, &request, NULL, count_answer, &answered, NULL), MAITRE_OK);
     for (uint64_t end = now_ms () + 60000; now_ms () < end && node.requests < 3;)
         maitre_process (client, 5);
     maitre_process (client, 50);
@@ -362,7 +362,9 @@ static void test_client_retry__a_silent_write_may_have_been_applied (void **stat
     assert_false (maitre_id_is_zero (&maitre_error (client)->request_id));
 
     struct maitre_id id = maitre_id_provider (client, NULL);
-    assert_int_equal (maitre_reserve_get (client, &id, NULL), MAITRE_DEADLINE_EXCEEDED);
+    assert_int_equal (
+        maitred_reserve_get (client, &(struct maitred_reserve_get_request){.reservation = id}, NULL, NULL),
+        MAITRE_DEADLINE_EXCEEDED);
     assert_false (maitre_error (client)->maybe_applied); /* a read changes nothing */
     maitre_destroy (&client);
     fake_node_stop (&node);
@@ -537,14 +539,14 @@ static void test_client_retry__an_answered_read_cancels_its_other_attempt (void 
     (void) state;
     struct seen seen = {0};
     struct fake_node node = {0};
-    struct maitre_reservation found;
+    const struct maitred_reserve_get_request request = {.reservation = {{1}}};
     assert_true (fake_node_start (&node, script_slow_once, &seen));
     struct maitre_options options;
     maitre_options_init (&options);
     options.attempt_ms = 500;
     struct maitre *client = client_of (&node, NULL, &options);
     for (int i = 0; i < 2; i++) /* the second answer shows that the node has read all earlier messages */
-        assert_int_equal (maitre_reserve_get (client, &(struct maitre_id){{1}}, &found), MAITRE_NOT_FOUND);
+        assert_int_equal (maitred_reserve_get (client, &request, NULL, NULL), MAITRE_NOT_FOUND);
     maitre_destroy (&client);
     fake_node_stop (&node);
     assert_int_equal (node.cancelled_call, seen.calls[0]);

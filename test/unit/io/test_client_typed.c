@@ -8,7 +8,6 @@
 
 #include <maitre_earliest.h>
 #include <maitre_feed.h>
-#include <maitre_quote.h>
 #include <maitred.h>
 
 #include "client/src/client.h"
@@ -159,7 +158,7 @@ static void test_client_typed__calls_carry_what_is_given_and_nothing_else (void 
     struct maitred_policy policy = {.hold_ttl_ms = 60000, .has_cancel_fee_minor = true};
     struct maitred_put_offer_request put = {.offer = room,
         .provider = hotel,
-        .kind = MAITRE_ROOM,
+        .kind = MAITRED_OFFER_KIND_ROOM,
         .name = "Double",
         .price_minor = 9000,
         .currency = "GBP",
@@ -259,7 +258,6 @@ static void test_client_typed__values_have_the_names_of_the_schema (void **state
         assert_string_equal (maitred_reserve_stage_name (value), stage != NULL ? stage : "unknown");
         assert_string_equal (maitred_reserve_mode_name (value), mode != NULL ? mode : "unknown");
         assert_string_equal (maitre_event_kind_name (value), maitred_feed_kind_name (value));
-        assert_string_equal (maitre_line_kind_name (value), maitred_reserve_line_kind_name (value));
     }
     assert_string_equal (maitred_reserve_mode_name (MAITRED_RESERVE_MODE_WAITLIST), "waitlist");
     assert_string_equal (maitre_earliest_step_name (MAITRE_EARLIEST_MOVED), "moved");
@@ -334,9 +332,9 @@ static void test_client_typed__money_is_exact (void **state)
         assert_string_equal (currency, bad[i][1]);
     }
     assert_string_equal (maitre_money_format (UINT64_MAX, NULL, text), "184467440737095516.15");
-    assert_string_equal (maitre_reserve_state_name (MAITRE_CONFIRMED), "confirmed");
-    assert_string_equal (maitre_order_state_name (MAITRE_ORDER_IN_TRANSIT), "in_transit");
-    assert_string_equal (maitre_order_state_name ((enum maitre_order_state) 99), "unknown");
+    assert_string_equal (maitred_reserve_state_name (MAITRED_RESERVE_STATE_CONFIRMED), "confirmed");
+    assert_string_equal (maitred_order_state_name (MAITRED_ORDER_STATE_IN_TRANSIT), "in_transit");
+    assert_string_equal (maitred_order_state_name ((enum maitre_order_state) 99), "unknown");
 }
 
 int main (void)

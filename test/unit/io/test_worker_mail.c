@@ -143,16 +143,18 @@ static void assert_news (const char *expected, const char *address, const struct
 static void test_worker_mail__customers_hear_what_they_expect_of_an_order (void **state)
 {
     (void) state;
-    const struct maitred_order_history placed = {.state = MAITRE_ORDER_PLACED, .actor = ann},
-                                       accepted = {.state = MAITRE_ORDER_ACCEPTED, .actor = cook}, claimed = accepted,
-                                       cooks = {.state = MAITRE_ORDER_PREPARING, .actor = cook},
-                                       ready = {.state = MAITRE_ORDER_READY, .actor = cook},
-                                       leaves = {.state = MAITRE_ORDER_IN_TRANSIT, .actor = cook},
-                                       brought = {.state = MAITRE_ORDER_DELIVERED, .actor = cook},
-                                       expired = {.state = MAITRE_ORDER_EXPIRED},
-                                       cancelled = {.state = MAITRE_ORDER_CANCELLED, .actor = ann},
-                                       called_off = {.state = MAITRE_ORDER_CANCELLED, .actor = cook}, end = {0};
-    const struct maitred_order_history other = {.state = MAITRE_ORDER_ACCEPTED, .actor = cook, .has_total_minor = true};
+    const struct maitred_order_history placed = {.state = MAITRED_ORDER_STATE_PLACED, .actor = ann},
+                                       accepted = {.state = MAITRED_ORDER_STATE_ACCEPTED, .actor = cook},
+                                       claimed = accepted,
+                                       cooks = {.state = MAITRED_ORDER_STATE_PREPARING, .actor = cook},
+                                       ready = {.state = MAITRED_ORDER_STATE_READY, .actor = cook},
+                                       leaves = {.state = MAITRED_ORDER_STATE_IN_TRANSIT, .actor = cook},
+                                       brought = {.state = MAITRED_ORDER_STATE_DELIVERED, .actor = cook},
+                                       expired = {.state = MAITRED_ORDER_STATE_EXPIRED},
+                                       cancelled = {.state = MAITRED_ORDER_STATE_CANCELLED, .actor = ann},
+                                       called_off = {.state = MAITRED_ORDER_STATE_CANCELLED, .actor = cook}, end = {0};
+    const struct maitred_order_history other = {
+        .state = MAITRED_ORDER_STATE_ACCEPTED, .actor = cook, .has_total_minor = true};
     assert_news ("o", NULL, (struct maitred_order_history[]){placed, end});
     assert_news (".a.", NULL, (struct maitred_order_history[]){placed, accepted, claimed, end});
     assert_news ("..m.", NULL, (struct maitred_order_history[]){placed, accepted, other, cooks, end});
@@ -173,7 +175,7 @@ static void test_worker_mail__an_order_as_long_as_it_may_be (void **state)
     char name[121] = "";
     const char *options[16];
     struct maitred_order_line lines[64];
-    const struct maitred_order_history placed = {.state = MAITRE_ORDER_PLACED, .actor = ann};
+    const struct maitred_order_history placed = {.state = MAITRED_ORDER_STATE_PLACED, .actor = ann};
     memset (name, 'n', sizeof name - 1);
     for (size_t i = 0; i < 16; i++)
         options[i] = name;
@@ -201,7 +203,7 @@ static void test_worker_mail__an_order_has_its_number_and_table (void **state)
 {
     (void) state;
     const struct maitred_order_line line = {.name = "Soup", .quantity = 1};
-    const struct maitred_order_history placed = {.state = MAITRE_ORDER_PLACED, .actor = ann};
+    const struct maitred_order_history placed = {.state = MAITRED_ORDER_STATE_PLACED, .actor = ann};
     const struct maitred_order order = {.customer = ann,
         .currency = "GBP",
         .lines = &line,

@@ -108,7 +108,7 @@ static size_t add_every_kind (const char *language, const char *name)
         MAIL_CALLED_OFF, MAIL_READY, MAIL_ON_ITS_WAY, MAIL_NOT_DELIVERED, MAIL_RECEIPT, MAIL_REFUND_RECEIPT,
         MAIL_RESET};
     const struct maitred_order_line line = {.name = name, .quantity = 2};
-    const struct maitred_order_history entry = {.state = MAITRE_ORDER_ACCEPTED, .actor = {{1}}, .note = name};
+    const struct maitred_order_history entry = {.state = MAITRED_ORDER_STATE_ACCEPTED, .actor = {{1}}, .note = name};
     const struct maitred_order order = {
         .currency = "EUR", .lines = &line, .lines_count = 1, .history = &entry, .history_count = 1, .table = name};
     const struct maitred_receipt receipt = {.name = name, .currency = "EUR", .customer_name = name};

@@ -67,7 +67,9 @@ export function writeManPages(folder: string, generated: string) {
   const parts = read(`${generated}/maitred`).map(({ source }) => source);
   const whole = readFileSync(`${generated}/maitred.h`, "utf8") + parts.join("");
   const headers = [...read("client/include"), { name: "maitred.h", source: whole }];
-  const definitions = headers.flatMap(({ source }) => matches(source, /^(((?:struct|enum) \w+) \{\n[^]*?^\};)/gm));
+  const definitions = headers.flatMap(({ source }) =>
+    matches(source.replaceAll(" MAITRE_OPEN {", " {"), /^(((?:struct|enum) \w+) \{\n[^]*?^\};)/gm),
+  );
   const types = new Map(definitions.map(([text = "", name = ""]) => [name, text]));
   let overview = '.TH LIBMAITRE 3 "" libmaitre\n.SH NAME\nlibmaitre \\- the C client library of maitred\n';
   rmSync(folder, { recursive: true, force: true });
