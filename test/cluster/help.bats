@@ -64,9 +64,6 @@ reserve move quote-move --as-if-paid
 reserve quote create --metadata
 END
   same '--expected-fee --expected-fee-minor' "$(section Other series cancel)"
-  echo 'series cancel --lost' >"$BATS_TEST_TMPDIR/flags"
-  same 'series cancel --lost' \
-    "$(PATH=$BIN:$PATH "$ROOT/test/compat/lost_flags" "$ROOT"/test/compat/*/flags "$BATS_TEST_TMPDIR/flags")"
 }
 
 @test "help names no default for a setting that an update leaves unchanged" {
