@@ -32,6 +32,7 @@ set(MAITRED_PROFILE "" CACHE STRING "profile-guided optimisation: generate or us
 option(MAITRED_VALGRIND "run the tests' programs under valgrind" OFF)
 set(MAITRED_SANITIZE "" CACHE STRING "sanitizers, for example address,undefined or thread")
 option(MAITRED_SHORT_TESTS "optimise only the services in which short tests spend their time" OFF)
+option(MAITRED_MOLD "link the programs with mold, if it works" OFF)
 # A newer compiler has new warnings, which must not stop somebody who builds a source archive.
 set(git_checkout OFF)
 if(EXISTS ${PROJECT_SOURCE_DIR}/.git)
@@ -103,6 +104,16 @@ elseif(MAITRED_PROFILE STREQUAL "use")
   set(profile_flags -fprofile-use -fprofile-correction -fprofile-partial-training -Wno-coverage-mismatch -w)
   add_compile_options(${profile_flags})
   add_link_options(${profile_flags})
+endif()
+
+# The default linker takes three times as long. Debian 13's mold cannot read GCC 16's linker scripts.
+macro(maitred_link_with_mold)
+  include(CheckLinkerFlag)
+  check_linker_flag(C -fuse-ld=mold MOLD_WORKS)
+  add_link_options($<$<AND:$<BOOL:${MOLD_WORKS}>,$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>>:-fuse-ld=mold>)
+endmacro()
+if(MAITRED_MOLD)
+  maitred_link_with_mold()
 endif()
 
 find_package(PkgConfig REQUIRED)

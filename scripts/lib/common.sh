@@ -3,9 +3,10 @@
 
 MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
-LAST_RELEASE=a9cf95d6 # 0.6.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
+LAST_RELEASE=a9cf95d6 # 0.6.0: the upgrade tests start from it
+LAST_LINTED=a9cf95d6  # a commit on which clang-tidy has passed: scripts/check --tidy-new reads what has changed since
 
-CLANG_VERSION=22 # for the sanitizers, the fuzzers and clang-tidy
+CLANG_VERSION=22 # for the sanitizers, the fuzzers and clang-tidy; scripts/presets.json names it too
 
 # GCC, CMake and Node.js are not among them: Debian's are too old.
 BUILD_PACKAGES=(binutils libc6-dev ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
@@ -155,14 +156,16 @@ npm_install() (
 # npm_tools BUILD: the linters and the tools of the tests, in BUILD/npm.
 npm_tools() { npm_install "$MAITRED_ROOT/test/npm" "$1/npm"; }
 
-# build_tree FOLDER [CMake option ...]: configures once and builds everything, or $BUILD_TARGET; prints the end of the log when it fails.
+# build_tree FOLDER PRESET [CMake option ...]: configures by a preset of scripts/presets.json, and builds everything, or the
+# targets in $BUILD_TARGET. An empty PRESET keeps the folder's configuration. Prints the end of the log when it fails.
 build_tree() {
-  local tree=$1 log
-  shift
-  log=$tree/build.log
+  local tree=$1 log=$1/build.log configuration=() targets
+  [ -z "$2" ] || configuration=(--presets-file "$MAITRED_ROOT/scripts/presets.json" --preset "$2")
+  shift 2
+  read -ra targets <<<"${BUILD_TARGET:-all}"
   need_cmake
   mkdir -p "$tree"
-  if ! { cmake -S "$MAITRED_ROOT" -B "$tree" -G Ninja "$@" && cmake --build "$tree" --target "${BUILD_TARGET:-all}"; } >"$log" 2>&1; then
+  if ! { cmake -S "$MAITRED_ROOT" -B "$tree" "${configuration[@]}" "$@" && cmake --build "$tree" --target "${targets[@]}"; } >"$log" 2>&1; then
     tail -n 40 "$log" >&2
     die "the build in $tree failed; the whole log is $log"
   fi
@@ -198,11 +201,11 @@ need_build() {
   if [ "$tests" = ON ]; then
     say "building everything with its tests in $bin (some minutes the first time)"
     packages_need "${BUILD_PACKAGES[@]}" "${TEST_PACKAGES[@]}"
-    build_tree "$bin" -DCMAKE_BUILD_TYPE=RelWithDebInfo -DMAITRED_TESTS=ON
+    build_tree "$bin" debug
   else
     say "building maitred in $bin (a few minutes the first time)"
     packages_need "${BUILD_PACKAGES[@]}"
-    build_tree "$bin" -DCMAKE_BUILD_TYPE=Release -DMAITRED_TESTS=OFF
+    build_tree "$bin" release
   fi
 }
 

@@ -314,8 +314,7 @@ hardened() {
   done
 }
 
-# build_release COMMIT TESTS TARGET...: builds a release from the git history into $RELEASE_BIN, where later runs find
-# it. TESTS is its option MAITRED_TESTS.
+# build_release COMMIT TARGET...: builds a release from the git history into $RELEASE_BIN, where later runs find it.
 build_release() {
   local source=$BIN/release-$1
   RELEASE_BIN=$source/build
@@ -326,10 +325,9 @@ build_release() {
       mkdir -p "$source.new" && git -C "$ROOT" archive "$1" | tar -x -C "$source.new" &&
         mv "$source.new" "$source" || exit 1
     fi
-    # The compilers of those releases cleared whole unions.
     cmake -S "$source" -B "$RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_COMPILER=gcc \
-      -DCMAKE_C_FLAGS='-w -fzero-init-padding-bits=unions' -DMAITRED_TESTS="$2" >/dev/null &&
-      cmake --build "$RELEASE_BIN" --target "${@:3}" -- --quiet
+      -DCMAKE_C_FLAGS='-w -pipe -ftrack-macro-expansion=0' -DMAITRED_TESTS=OFF >/dev/null &&
+      cmake --build "$RELEASE_BIN" --target "${@:2}" -- --quiet
   ) 9>"$source.lock"
 }
 

@@ -237,7 +237,7 @@ END
 @test "the compiled examples of the last release run with its library against today's cluster" {
   local example old=${MAITRED_OLD_BIN:-}
   if [ -z "$old" ]; then
-    build_release "$LAST_RELEASE" OFF maitre
+    build_release "$LAST_RELEASE" maitre
     old=$RELEASE_BIN
   fi
   tar -xf "$ROOT/test/compat/$LAST_RELEASE/client.tar.xz"

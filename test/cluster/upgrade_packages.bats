@@ -25,7 +25,7 @@ setup_file() {
   ! would_skip requirements || return 0
   packages_need mmdebstrap iproute2 dpkg-dev file
   if [ -z "$old" ]; then
-    build_release "$LAST_RELEASE" OFF all
+    build_release "$LAST_RELEASE" all
     (cd "$RELEASE_BIN" && cpack) >"$BATS_FILE_TMPDIR/cpack.log" 2>&1
     old=$RELEASE_BIN/packages
   fi

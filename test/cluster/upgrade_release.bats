@@ -6,7 +6,7 @@
 load helpers
 
 @test "from the previous release and back while the upgrade is held, then for good: nothing is lost" {
-  [ -n "${MAITRED_OLD_BIN:-}" ] || build_release "$LAST_RELEASE" OFF maitred maitre-cli chaos_load
+  [ -n "${MAITRED_OLD_BIN:-}" ] || build_release "$LAST_RELEASE" maitred maitre-cli chaos_load
   run --separate-stderr "$ROOT/scripts/chaos" upgrade --from "${MAITRED_OLD_BIN:-$RELEASE_BIN}" --bin "$BIN" --hold \
     --shards 3 --clients 4 --json
   printf '%s\n%s\n' "$output" "$stderr"
