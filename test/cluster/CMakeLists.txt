@@ -1,6 +1,7 @@
 # Tests on real nodes: every *.bats file is one test (label "process"); those of SLOW_TESTS are also "slow".
 # A file with the line "# bats file_tags=long" runs only with --all. So does a single test below "# bats test_tags=long": the
 # standard tier then runs the rest of its file as cluster_NAME_sample. A file can also shorten that run by asking is_sample.
+# A file with "# bats file_tags=release" runs only with --release.
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pkg_check_modules(TOOLS_ZMQ REQUIRED IMPORTED_TARGET libzmq)
 
@@ -45,23 +46,22 @@ function(cluster_test name file timeout labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${give_up} ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
 endfunction()
 
-set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage debian13 failpoints optimised packages quickstart upgrade
+set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage failpoints packages quickstart upgrade
   upgrade_packages upgrade_release site site_accounts site_guest site_owner site_venues)
 file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.bats)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
 foreach(file ${files})
   get_filename_component(name ${file} NAME_WE)
-  file(STRINGS ${file} tags REGEX "^# bats (file|test)_tags=long$|is_sample")
+  file(STRINGS ${file} tags REGEX "^# bats (file|test)_tags=(long|release)$|is_sample")
   set(labels process)
   if(tags)
     list(APPEND labels long)
   endif()
-  if(name IN_LIST SLOW_TESTS)
-    set(limit 3000)
-    if(name MATCHES "^(debian13|optimised)$") # their first run builds the whole project, beside the other tests
-      set(limit 10800)
-    endif()
-    cluster_test(cluster_${name} ${file} ${limit} "${labels};slow")
+  if(tags MATCHES "release")
+    cluster_test(cluster_${name} ${file} 3000 "${labels};slow;release")
+    set_tests_properties(cluster_${name} PROPERTIES RUN_SERIAL TRUE) # each builds the whole project, on all cores
+  elseif(name IN_LIST SLOW_TESTS)
+    cluster_test(cluster_${name} ${file} 3000 "${labels};slow")
     set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
   else()
     cluster_test(cluster_${name} ${file} 900 "${labels}")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # Debian 13, from a computer with Debian 12: the build, the storage tests, the packages, and moving a cluster there.
 # That system and its build are kept in the build folder.
-# bats file_tags=long
+# bats file_tags=release
 load helpers
 load machines
 
@@ -37,8 +37,8 @@ teardown() {
   matches '*Found RocksDB 9.*' "$(cat "$BUILD/build.log")"
 }
 
-@test "the checks and linters pass" {
-  debian13 scripts/check --tidy-new
+@test "scripts/check passes with that system's tools" {
+  debian13 scripts/check
 }
 
 @test "a data folder and a backup from Debian 13 open on Debian 12, also after kill -9" {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # The programs of the packages, which are compiled differently from those of all other tests: for a profile.
-# bats file_tags=long
+# bats file_tags=release
 load helpers
 
 # The tests' tools stay those of this build.
