@@ -155,6 +155,7 @@ static uint64_t collect (struct service_call *call, struct reading *reading, uin
             call->arena->used = before;
             continue;
         }
+        event->seq = events_number_published (call, next);
         event->has_cursor = true;
         event->cursor = events_cursor (call, next + 1);
         if (!service_page_room (&reading->page, reply->events_count, call->arena->used - before))
