@@ -78,8 +78,9 @@ packages_need() {
   fi
   local log
   log=$(mktemp)
-  if ! { "${sudo[@]}" apt-get update -q && "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive \
-      apt-get install -y -q --no-install-recommends "${missing[@]}"; } >"$log" 2>&1; then
+  # Tests that run side by side take turns, because apt fails while another one runs. Any folder serves as the lock.
+  if ! { flock 9 && "${sudo[@]}" apt-get update -q && "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive \
+      apt-get install -y -q --no-install-recommends "${missing[@]}" 9<&-; } 9</var/lib/apt >"$log" 2>&1; then
     tail -n 15 "$log" >&2
     rm -f "$log"
     die "apt could not install: ${missing[*]}; see the lines above, then run this again"
