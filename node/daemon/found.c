@@ -59,7 +59,7 @@ static unsigned find_config (const char *folder, char path[PATH_MAX])
     uint64_t node;
     for (const struct dirent *entry = files == NULL ? NULL : readdir (files); entry != NULL; entry = readdir (files)) {
         const char *rest = digits_scan (entry->d_name, "node-", 10, UINT32_MAX, &node);
-        if (rest == nullptr || strncmp (rest, ".conf", strlen (".conf")) != 0)
+        if (rest == nullptr || strcmp (rest, ".conf") != 0)
             continue;
         found += snprintf (path, PATH_MAX, "%s/%s", folder, entry->d_name) < PATH_MAX;
     }

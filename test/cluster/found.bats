@@ -69,6 +69,7 @@ found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1
   [ -z "$(ls data)" ]
   rmdir data
   mv kept data
+  cp data-config/node-1.conf{,.bak} # an editor's copy is no second node
   found >said 2>again.log 3>&- &
   pid=$!
   until_true 20 grep -q '"ready' again.log
