@@ -263,7 +263,7 @@ enum maitre_status client_refuse (struct maitre *client, enum maitre_status stat
 
 /* What maitre_error (client) says again, after other calls. */
 void client_error_again (struct maitre *client, const struct maitre_error *error);
-/* The options as this library knows them: a program that is older gives fewer. */
+/* A copy of the options, or the defaults for NULL. */
 struct maitre_call_options client_options (const struct maitre_call_options *options);
 
 /* ---- client_file.c */
@@ -515,7 +515,7 @@ enum maitre_status client_new_id (
     struct maitre *client, const struct client_request *request, struct maitre_call_options *options) WARN_UNUSED;
 /* Whether a failure comes from before the log, and so says nothing about an earlier attempt. */
 bool client_answer_is_inconclusive (enum status status, struct bytes reason);
-/* The size of a program's options. An initializer leaves it 0, which stands for the struct of release 0.4.0: one that
+/* The size of a program's options. An initializer leaves it 0, which stands for the struct of release 0.7.0: one that
  * gains a member needs its former size here. */
 #define CLIENT_OPTIONS_SIZE(options) ((options)->size != 0 ? (options)->size : sizeof *(options))
 /* The body of the last failure, if it came from a node; else it is empty. */

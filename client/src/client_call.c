@@ -5,8 +5,6 @@
 
 #define SLOT_BITS 20
 
-/* What the options had when the library came out: programs that were built against it know no token. */
-#define CALL_OPTIONS_SIZE_MIN offsetof (struct maitre_call_options, token)
 static_assert (sizeof (struct maitre_call_options) == offsetof (struct maitre_call_options, address) + sizeof (char *),
     "CLIENT_OPTIONS_SIZE must keep the former size");
 
@@ -14,11 +12,10 @@ struct maitre_call_options client_options (const struct maitre_call_options *opt
 {
     struct maitre_call_options all;
     maitre_call_options_init (&all);
-    if (options != NULL) {
-        size_t size = CLIENT_OPTIONS_SIZE (options);
-        memcpy (&all, options, size < sizeof all ? size : sizeof all);
-        all.size = size >= CALL_OPTIONS_SIZE_MIN ? sizeof all : size; /* check_start refuses a smaller one */
-    }
+    if (options != NULL && CLIENT_OPTIONS_SIZE (options) < sizeof all)
+        all.size = options->size; /* check_start refuses it */
+    else if (options != NULL)
+        all = *options;
     return all;
 }
 
@@ -133,14 +130,9 @@ static enum status make_request_id (struct maitre *client, const struct call_sta
     return STATUS_OK;
 }
 
-/* Whether the caller was built with a header that has the field already. */
-#define KNOWS(options, field)                                                                                          \
-    ((options) != NULL &&                                                                                              \
-        CLIENT_OPTIONS_SIZE (options) >= offsetof (struct maitre_call_options, field) + sizeof (options)->field)
-
 static enum status take_token (struct maitre *client, const struct maitre_call_options *options, struct call *call)
 {
-    if (KNOWS (options, token) && options->token != NULL)
+    if (options != NULL && options->token != NULL)
         return client_token_new (client, bytes_text (options->token), &call->token);
     call->token = client_token_share (client->token);
     return STATUS_OK;
@@ -157,15 +149,15 @@ static enum status check_start (struct maitre *client, const struct call_start *
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "TOO_LARGE",
             "the request has %zu bytes and a node takes %d; send less at once", start->body.len, CLIENT_BODY_MAX);
     if (options != NULL &&
-        (CLIENT_OPTIONS_SIZE (options) < CALL_OPTIONS_SIZE_MIN || options->deadline_ms > CLIENT_DEADLINE_MS_MAX))
+        (CLIENT_OPTIONS_SIZE (options) < sizeof *options || options->deadline_ms > CLIENT_DEADLINE_MS_MAX))
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
             "call options need their size or 0 in `size`, and a deadline_ms of at most %d", CLIENT_DEADLINE_MS_MAX);
-    if (KNOWS (options, traceparent) && options->traceparent != NULL &&
+    if (options != NULL && options->traceparent != NULL &&
         (strlen (options->traceparent) != CLIENT_TRACE_LEN || !codec_utf8_valid (bytes_text (options->traceparent))))
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
             "a traceparent has %d characters, for example 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01",
             CLIENT_TRACE_LEN);
-    if (KNOWS (options, address) && options->address != NULL &&
+    if (options != NULL && options->address != NULL &&
         (strlen (options->address) > CLIENT_ADDRESS_MAX || !codec_utf8_valid (bytes_text (options->address))))
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
             "an address has at most %d characters, for example 192.0.2.7", CLIENT_ADDRESS_MAX);
@@ -213,9 +205,9 @@ enum status client_call_start (struct maitre *client, const struct call_start *s
     uint64_t now_us = client_now_us ();
     uint32_t deadline_ms = options != NULL && options->deadline_ms != 0 ? options->deadline_ms : client->deadline_ms;
     call->own = start->own;
-    if (KNOWS (options, traceparent) && options->traceparent != NULL)
+    if (options != NULL && options->traceparent != NULL)
         memcpy (call->traceparent, options->traceparent, CLIENT_TRACE_LEN);
-    if (KNOWS (options, address) && options->address != NULL)
+    if (options != NULL && options->address != NULL)
         memcpy (call->address, options->address, strlen (options->address) + 1);
     call->attempts_max = options != NULL ? options->attempts_max : 0;
     call->pinned = options != NULL ? options->node : 0;

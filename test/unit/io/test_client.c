@@ -278,9 +278,8 @@ static void test_client__a_trace_goes_with_the_call (void **state)
     struct maitre *client = client_of (&node, NULL, NULL);
     assert_int_equal (maitre_call (client, "health.Check", no_fields, &options, NULL), MAITRE_OK);
     assert_string_equal (traced, options.traceparent);
-    options.size = offsetof (struct maitre_call_options, traceparent); /* a program that knows no such field */
-    assert_int_equal (maitre_call (client, "health.Check", no_fields, &options, NULL), MAITRE_OK);
-    assert_string_equal (traced, "");
+    options.size = offsetof (struct maitre_call_options, traceparent);
+    assert_int_equal (maitre_call (client, "health.Check", no_fields, &options, NULL), MAITRE_INVALID_ARGUMENT);
     options.size = sizeof options;
     options.traceparent = "00-4bf9";
     assert_int_equal (maitre_call (client, "health.Check", no_fields, &options, NULL), MAITRE_INVALID_ARGUMENT);

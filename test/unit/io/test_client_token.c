@@ -36,12 +36,11 @@ static void script_twice (struct fake_node *node, const struct fake_request *req
 }
 
 /* Starts a call with this token (NULL: the handle's), and changes the handle's before the repeat can go out. */
-static void call_as (struct maitre *client, const char *token, size_t options_size)
+static void call_as (struct maitre *client, const char *token)
 {
     struct maitre_call_options options;
     struct answered answered = {0};
     maitre_call_options_init (&options);
-    options.size = options_size;
     options.token = token;
     assert_int_equal (maitre_set_token (client, "handle"), MAITRE_OK);
     assert_int_equal (
@@ -59,18 +58,15 @@ static void test_client_token__a_call_keeps_the_principal_it_began_with (void **
     struct fake_node node = {0};
     assert_true (fake_node_start (&node, script_twice, &tokens));
     struct maitre *client = client_of (&node, NULL, NULL);
-    size_t size = sizeof (struct maitre_call_options);
-    call_as (client, "alice", size);
-    call_as (client, "bob\n", size); /* as read from a file */
-    call_as (client, "", size);
-    call_as (client, NULL, size);
-    /* A program of the first release: what lies behind its options is not the library's to read. */
-    call_as (client, (const char *) 1, offsetof (struct maitre_call_options, token));
+    call_as (client, "alice");
+    call_as (client, "bob\n"); /* as read from a file */
+    call_as (client, "");
+    call_as (client, NULL);
     maitre_destroy (&client);
     fake_node_stop (&node);
-    static const char *const expected[] = {"alice", "bob", "", "handle", "handle"};
-    assert_int_equal (tokens.calls, 5);
-    for (int i = 0; i < 5; i++) {
+    static const char *const expected[] = {"alice", "bob", "", "handle"};
+    assert_int_equal (tokens.calls, 4);
+    for (int i = 0; i < 4; i++) {
         assert_string_equal (tokens.first[i], expected[i]);
         assert_string_equal (tokens.again[i], expected[i]);
     }

@@ -394,7 +394,7 @@ static void test_codegen__refuses_wrong_routes_of_the_web (void **state)
 
 int main (void)
 {
-    /* <build>/test/test_codegen -> <build>/schemas/codegen/maitred_codegen */
+    /* <build>/test/PROGRAM -> <build>/schemas/codegen/maitred_codegen */
     ssize_t len = readlink ("/proc/self/exe", generator, 4096);
     if (len <= 0)
         return 1;

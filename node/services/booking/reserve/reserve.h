@@ -26,7 +26,7 @@
  * The desk can also go back. Undo leads from COMPLETED to CHECKED_IN, and from CHECKED_IN or NO_SHOW to
  * CONFIRMED. Reinstate leads from CANCELLED to CONFIRMED. The desk may also cancel a NO_SHOW.
  *
- * The state is a coarser view of the stage, for older clients (reserve_stage.c):
+ * The state is a coarser view of the stage (reserve_stage.c):
  *
  *   state HELD        HELD, REQUESTED                               the units are taken until the hold expires
  *   state CONFIRMED   CONFIRMED, CHECKED_IN, COMPLETED, NO_SHOW     the units stay taken, except `freed`

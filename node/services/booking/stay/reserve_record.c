@@ -3,7 +3,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/reference.h"
 
-/* What old programs read in the place of a stage. */
+/* The state is a coarser view of the stage. */
 static const uint8_t state_of[] = {
     [RESERVE_STAGE_HELD] = RESERVE_STATE_HELD,
     [RESERVE_STAGE_REQUESTED] = RESERVE_STATE_HELD,

@@ -18,7 +18,7 @@ static inline bool reserve_stage_is_over (enum reserve_stage stage)
     return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
 }
 
-/* The state that old programs read in the place of a stage. */
+/* The state that belongs to a stage. */
 enum reserve_state reserve_state_of (uint64_t stage);
 
 /* After the state changed: a stage of another state gives way to it. */
