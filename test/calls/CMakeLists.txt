@@ -23,7 +23,7 @@ add_dependencies(planted_simulators maitred_calls)
 # calls_test(NAME LABELS OPTION...)
 function(calls_test name labels)
   add_test(NAME calls_${name} COMMAND maitred_calls ${ARGN})
-  set_tests_properties(calls_${name} PROPERTIES TIMEOUT ${long_timeout} LABELS "${labels}")
+  set_tests_properties(calls_${name} PROPERTIES TIMEOUT ${long_timeout} LABELS "${labels}" COST 10)
 endfunction()
 
 set(steps 1000000)

@@ -46,29 +46,36 @@ function(cluster_test name file timeout labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${give_up} ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
 endfunction()
 
-set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage failpoints packages quickstart upgrade
-  upgrade_packages upgrade_release site site_accounts site_guest site_owner site_venues)
+set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage failpoints packages upgrade upgrade_packages
+  upgrade_release site site_accounts site_guest site_owner site_venues)
 file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.bats)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
 foreach(file ${files})
   get_filename_component(name ${file} NAME_WE)
   file(STRINGS ${file} tags REGEX "^# bats ((file|test)_tags=long|file_tags=release)$|is_sample")
   set(labels process)
+  set(sample_labels process sample)
   if(tags)
     list(APPEND labels long)
   endif()
+  # Tests that wait start before those that only compute, so that the run does not end with idle cores. A slow test
+  # starts first, and counts twice: four of them at once spend much of their time on each other's idle nodes.
+  set(schedule COST 20)
   if("# bats file_tags=release" IN_LIST tags)
     cluster_test(cluster_${name} ${file} 3000 "${labels};slow;release")
-    set_tests_properties(cluster_${name} PROPERTIES RUN_SERIAL TRUE) # each builds the whole project, on all cores
+    set_tests_properties(cluster_${name} PROPERTIES RUN_SERIAL TRUE) # each builds the project, on all cores
+    set(sample_labels process) # the long tier runs it too
   elseif(name IN_LIST SLOW_TESTS)
+    set(schedule COST 100 PROCESSORS 2)
     cluster_test(cluster_${name} ${file} 3000 "${labels};slow")
-    set_tests_properties(cluster_${name} PROPERTIES COST 100) # started first, so that the run does not end waiting for them
   else()
     cluster_test(cluster_${name} ${file} 900 "${labels}")
   endif()
+  set_tests_properties(cluster_${name} PROPERTIES ${schedule})
   if(tags MATCHES "test_tags|is_sample")
-    cluster_test(cluster_${name}_sample ${file} 900 "process;sample" --filter-tags !long)
+    cluster_test(cluster_${name}_sample ${file} 900 "${sample_labels}" --filter-tags !long)
     set_property(TEST cluster_${name}_sample APPEND PROPERTY ENVIRONMENT MAITRED_TEST_SAMPLE=1)
+    set_tests_properties(cluster_${name}_sample PROPERTIES ${schedule})
   endif()
 endforeach()
 maitred_label(smoke cluster_smoke)

@@ -1,7 +1,8 @@
 #!/usr/bin/env bats
 # scripts/quickstart from nothing and again: a build, three nodes, a demonstration, a kill -9, nothing lost.
-# It builds the programs. Under a sanitizer that would try nothing: there the sanitized build is its build. The standard
-# tier also uses the build that it has.
+# It builds the programs. Under a sanitizer that would try nothing: there the sanitized build is its build. The tiers
+# before that of a release also use the build that they have.
+# bats file_tags=release
 load helpers
 
 setup_file() {

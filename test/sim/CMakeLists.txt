@@ -82,12 +82,20 @@ foreach(name slow_purge suspect_leaves corrupt_behind replaced_state system_outc
   add_test(NAME sim_case_${name} COMMAND maitred_sim_case ${name})
 endforeach()
 
+# sim_long(NAME SEEDS COMMAND...): sanitizers repeat only the first fifth of the seeds, as they are several times slower.
+function(sim_long name seeds)
+  if(MAITRED_SANITIZE)
+    math(EXPR seeds "${seeds} / 5")
+  endif()
+  add_test(NAME sim_${name} COMMAND ${ARGN} --seed 1 --seeds ${seeds})
+  set_tests_properties(sim_${name} PROPERTIES TIMEOUT ${long_timeout} LABELS long COST 10)
+endfunction()
+
 # The simulation of gossip alone, with a binary of its own.
 file(GLOB sources CONFIGURE_DEPENDS gossip/*.c)
 add_executable(maitred_sim_gossip ${sources} planted.c)
 target_link_libraries(maitred_sim_gossip PRIVATE gossip generated runtime)
-add_test(NAME sim_gossip COMMAND maitred_sim_gossip --seed 1 --seeds 30)
-set_tests_properties(sim_gossip PROPERTIES TIMEOUT ${long_timeout} LABELS long)
+sim_long(gossip 30 maitred_sim_gossip)
 add_test(NAME sim_gossip_sample COMMAND maitred_sim_gossip --seed 1 --seeds 4)
 set_tests_properties(sim_gossip_sample PROPERTIES TIMEOUT ${long_timeout} LABELS sample)
 
@@ -128,14 +136,11 @@ add_test(NAME sim_seeds_sample COMMAND maitred_simulate --simulator $<TARGET_FIL
 set_tests_properties(sim_seeds_sample PROPERTIES TIMEOUT ${long_timeout} LABELS sample COST 10)
 add_test(NAME sim_lasting_sample COMMAND maitred_sim --lasting --seed 1 --seeds 12 --once)
 set_tests_properties(sim_lasting_sample PROPERTIES TIMEOUT ${long_timeout} LABELS sample COST 10)
-add_test(NAME sim_lasting COMMAND maitred_sim --lasting --seed 1 --seeds 60 --once)
-set_tests_properties(sim_lasting PROPERTIES TIMEOUT ${long_timeout} LABELS long)
+sim_long(lasting 60 maitred_sim --lasting --once)
 add_test(NAME sim_recovery COMMAND maitred_sim --services --families 10000000000 --duration 500 --seed 1 --seeds 20 --once)
 set_tests_properties(sim_recovery PROPERTIES TIMEOUT ${long_timeout} LABELS heavy COST 10)
 add_test(NAME sim_start COMMAND maitred_sim --services --families 80 --duration 500 --seed 1 --seeds 4 --once)
 set_tests_properties(sim_start PROPERTIES TIMEOUT ${long_timeout} LABELS heavy)
 # Members and keys change while disks are slow, and machines crash or lose power.
-add_test(NAME sim_changes COMMAND maitred_sim --services --families 420008b80 --duration 30000 --seed 1 --seeds 40 --once)
-set_tests_properties(sim_changes PROPERTIES TIMEOUT ${long_timeout} LABELS long)
-add_test(NAME sim_archive COMMAND maitred_sim --services --archive --seed 1 --seeds 30 --duration 20000 --once)
-set_tests_properties(sim_archive PROPERTIES TIMEOUT ${long_timeout} LABELS long)
+sim_long(changes 40 maitred_sim --services --families 420008b80 --duration 30000 --once)
+sim_long(archive 30 maitred_sim --services --archive --duration 20000 --once)
