@@ -12,14 +12,15 @@ const refuse = (page, path, problem) => page.route (path, route => route.fulfill
 
 task ("S6: a guest reads a refusal in their language, and never the server's text or the staff's", async () => {
   const inn = await hotel (), page = await visit ("/login", { viewport: phone, locale: "de-DE" }), downloads = [];
-  page.on ("response", response => /\/assets\/.*\.js(on)?$/.test (response.url ()) && downloads.push (response.text ()));
+  page.on ("request", request => /\/assets\/.*\.js(on)?$/.test (request.url ()) && downloads.push (request.url ()));
   for (const [reason, sentence] of [["NOT_YOURS", "Ihr Konto darf das nicht."], ["FROM_THE_FUTURE", "Etwas ist schiefgegangen (FROM_THE_FUTURE)."]]) {
     await refuse (page, "**/v1/providers/*", { status: 403, reason });
     await page.goto (`/${inn.id}`);
     await see (page.getByRole ("alert"), sentence);
     assert.doesNotMatch (await page.locator ("body").innerText (), /leave provider out/i);
   }
-  const downloaded = (await Promise.allSettled (downloads)).map (({ value }) => value).join ();
+  // The browser forgets the bodies of a page that it has left.
+  const downloaded = (await Promise.all ([...new Set (downloads)].map (async url => (await fetch (url)).text ()))).join ();
   assert.match (downloaded, /Your account may not do this/);
   assert.doesNotMatch (downloaded, /Your role does not allow this/);
 });
