@@ -4,7 +4,7 @@
 MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 LAST_RELEASE=a9cf95d6 # 0.6.0: the upgrade tests start from it
-LAST_LINTED=a9cf95d6  # a commit on which clang-tidy has passed: scripts/check --tidy-new reads what has changed since
+LAST_LINTED=7516c2e1  # a commit on which clang-tidy has passed: scripts/check --tidy-new reads what has changed since
 
 CLANG_VERSION=22 # for the sanitizers, the fuzzers and clang-tidy; scripts/presets.json names it too
 
