@@ -18,6 +18,7 @@ endif()
 #   sample  a short version of a longer test; --all runs the whole test instead
 #   heavy   left out of --fast, like the tests on real nodes (process)
 #   pure    needs only the modules without I/O; the standard tier also runs it under sanitizers
+#   lengthy only the long tier repeats it under sanitizers
 function(maitred_label label)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
 endfunction()
